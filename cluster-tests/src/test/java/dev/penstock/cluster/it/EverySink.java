@@ -71,7 +71,16 @@ final class EverySink implements AutoCloseable {
                 yield kafka.sinks().subList(0, 1);
             }
             case "elasticsearch", "opensearch", "meilisearch", "typesense" ->
-                List.of(new SinkDestination.Sink(type, type, Map.of("endpoint", server.url(), "api_key", "any-key")));
+                List.of(new SinkDestination.Sink(
+                        type,
+                        type,
+                        Map.of(
+                                "endpoint",
+                                server.url(),
+                                "api_key",
+                                "any-key",
+                                "accept",
+                                List.of("unordered_destination"))));
             case "sqs", "sns", "redis", "rabbitmq", "nats" -> queueSinks(type);
             case "archive" -> {
                 Path directory = Files.createTempDirectory("penstock-archive-");

@@ -43,7 +43,6 @@ final class MotoQueue implements QueueDestination {
     private final QueueProcess server;
     private final Relay relay;
     private final boolean usesTopic;
-    private final boolean isFifo;
     private final SqsClient sqs;
     private final SnsClient sns;
     private final String url;
@@ -51,7 +50,6 @@ final class MotoQueue implements QueueDestination {
 
     MotoQueue(Path directory, boolean usesTopic, boolean isFifo) throws IOException {
         this.usesTopic = usesTopic;
-        this.isFifo = isFifo;
         server = QueueProcess.moto(directory, FreePorts.one());
         relay = new Relay(server.port());
         sqs = client(SqsClient.builder());
@@ -96,7 +94,7 @@ final class MotoQueue implements QueueDestination {
                 "secret_access_key",
                 "made-up",
                 "accept",
-                isFifo ? List.of() : List.of("unordered_destination"));
+                List.of("unordered_destination"));
     }
 
     @Override

@@ -92,6 +92,48 @@ class QueueSinksClusterIT {
         await().atMost(TIMEOUT).untilAsserted(() -> assertCacheEquals(source));
     }
 
+    @Test
+    void shouldHoldAFifoSinkUntilTheEventIsSkippedOrTheRiskAccepted(InProcessCluster cluster, @TempDir Path directory)
+            throws Exception {
+        QueueDestination queue = QueueDestination.start("sqs", directory, true);
+        queues.put("sqs", queue);
+        Map<String, Object> settings = new LinkedHashMap<>(queue.settings());
+        settings.remove("accept");
+        cluster.postgres()
+                .execute(
+                        "create table items (id int primary key)",
+                        "alter publication " + TestCluster.PUBLICATION + " set table items");
+        cluster.addSource();
+        PenstockClient client = cluster.client();
+        client.sinks().create(cluster.group("sqs"), "sqs", settings);
+
+        cluster.postgres()
+                .execute(
+                        "insert into items values (1)",
+                        "truncate items",
+                        "insert into items values (2)",
+                        "update items set id = 3");
+
+        long truncate = awaitHold(client, "truncate");
+        assertThat(eventsAt("sqs")).map(event -> event.path("action").asText()).containsExactly("insert");
+        client.sinks().skip("sqs", truncate, false);
+        awaitHold(client, "update");
+        client.sinks().update("sqs", Map.of("accept", List.of("unordered_destination")));
+        client.waitFor("sqs", TIMEOUT);
+        assertThat(eventsAt("sqs"))
+                .map(event -> event.path("action").asText())
+                .containsExactlyInAnyOrder("insert", "update");
+    }
+
+    private static long awaitHold(PenstockClient client, String action) {
+        return await().atMost(TIMEOUT)
+                .until(
+                        () -> client.sinks().show("sqs").held(),
+                        held -> held.path("action").asText().equals(action))
+                .path("offset")
+                .asLong();
+    }
+
     private PenstockClient start(TestPostgres source, InProcessCluster cluster) throws Exception {
         for (String table : TABLES) {
             source.execute(

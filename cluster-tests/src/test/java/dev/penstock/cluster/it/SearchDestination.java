@@ -62,7 +62,13 @@ final class SearchDestination implements SinkDestination {
                         ? new Sink(
                                 "meilisearch",
                                 "meilisearch",
-                                Map.of("endpoint", url, "api_key", SearchProcess.MEILISEARCH_KEY))
+                                Map.of(
+                                        "endpoint",
+                                        url,
+                                        "api_key",
+                                        SearchProcess.MEILISEARCH_KEY,
+                                        "accept",
+                                        List.of("unordered_destination")))
                         : new Sink("opensearch", "opensearch", Map.of("endpoint", url)));
     }
 

@@ -13,6 +13,7 @@ import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredForm;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.TaggedFields;
@@ -53,7 +54,8 @@ record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implem
                 ? SinkFields.recordedIn(stored)
                 : SinkFields.originating(origin(sink.stream()))
                         .changedBy(SinkFields.belongingTo(cluster))
-                        .changedBy(SinkFields.GUARD);
+                        .changedBy(SinkFields.GUARD)
+                        .changedBy(strictness());
         TaggedFields fields =
                 shared(sink.name(), sink.values(), stored).followedBy(SinkFields.storing(type.name(), own));
         return new Write(fields.followedBy(recorded), GroupParts.NONE, false);
@@ -73,6 +75,12 @@ record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implem
             }
         }
         return new Write(fields, GroupParts.NONE, true);
+    }
+
+    private TaggedFields strictness() {
+        try (MachineView view = state.openView()) {
+            return Feature.STRICT_SINKS.isIn(view.featureLevel()) ? SinkFields.STRICT : TaggedFields.NONE;
+        }
     }
 
     private TaggedFields own(String name, SettingValues values, GroupConfig stored) {

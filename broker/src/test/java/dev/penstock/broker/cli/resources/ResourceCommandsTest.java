@@ -239,7 +239,7 @@ class ResourceCommandsTest {
                   - {name: path, url: 'http://127.0.0.1:1/T0/hunter2'}
                   - {name: query, url: 'http://127.0.0.1:1?code=hunter2'}
                   - {name: plain, url: 'http://127.0.0.1:2/'}
-                sinks: [{name: index, type: meilisearch, endpoint: 'http://127.0.0.1:1/hunter2'}]
+                sinks: [{name: index, type: meilisearch, mirror: true, endpoint: 'http://127.0.0.1:1/hunter2'}]
                 """;
 
         assertThat(cluster.apply(file)).doesNotContain("hunter2");

@@ -96,7 +96,7 @@ class ResourceRoundTripTest {
             webhooks | name: '%s', url: 'http://127.0.0.1:1/b' | path: "'/' + id" | envelope: data | event_headers: {X-Id: id} | transform: {format: row} | filter: {actions: [read]}
             sinks | name: '%s', type: kafka, brokers: ['127.0.0.1:1'], create_topics: true | sasl: plain, user: me, password: {env: SECRET} | topic: "'t'"
             sinks | name: '%s', type: postgres, database: 'postgres://me@127.0.0.1/copy', accept: [missing_old_values] | password: {env: SECRET} | transform: {mask: {audit.log: [line]}} | mirror: false
-            sinks | name: '%s', type: typesense, endpoint: 'http://127.0.0.1:1', api_key: {env: SECRET} | index: items, id: metadata.schema + metadata.table + record.id | remove_unmatched: false, verify_every: 1h | filter: {tables: [audit.log]}
+            sinks | name: '%s', type: typesense, accept: [unordered_destination], endpoint: 'http://127.0.0.1:1', api_key: {env: SECRET} | index: items, id: metadata.schema + metadata.table + record.id | remove_unmatched: false, verify_every: 1h | filter: {tables: [audit.log]}
             keys | id: app, scopes: [send, 'read:*'], secret: {env: SECRET} | scopes: ['consume:a*', monitor]
             """;
 

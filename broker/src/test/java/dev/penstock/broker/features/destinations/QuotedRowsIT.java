@@ -133,7 +133,10 @@ class QuotedRowsIT {
                         Protocol.KAFKA,
                         "'brokers':['%s'],'sasl':'plain','user':'u','password':'made-up','topic':'record.note','accept':['missing_old_values']");
             case "elasticsearch", "opensearch", "meilisearch", "typesense" ->
-                addQuoted(type, Protocol.JSON, "'endpoint':'http://%s','api_key':'made-up'");
+                addQuoted(
+                        type,
+                        Protocol.JSON,
+                        "'endpoint':'http://%s','api_key':'made-up','accept':['unordered_destination']");
             case "sqs" ->
                 addQuoted(
                         type,

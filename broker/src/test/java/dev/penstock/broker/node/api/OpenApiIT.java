@@ -250,7 +250,7 @@ class OpenApiIT {
                             "POST",
                             "/v1/sinks",
                             ADMIN,
-                            "{\"name\":\"orders-index\",\"type\":\"meilisearch\",\"endpoint\":\""
+                            "{\"name\":\"orders-index\",\"type\":\"meilisearch\",\"accept\":[\"unordered_destination\"],\"endpoint\":\""
                                     + endpoint.url("/hook") + "\"}"));
         }
         if (path.contains("/backfills")) {

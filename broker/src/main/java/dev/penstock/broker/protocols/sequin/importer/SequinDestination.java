@@ -2,6 +2,7 @@ package dev.penstock.broker.protocols.sequin.importer;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.text.Excerpt;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.expressions.formats.Format;
@@ -158,6 +159,13 @@ record SequinDestination(Section root, Section sink, ObjectNode members) {
             destination.note(
                     key,
                     "no credentials were converted; if the server needs them, add 'user' and 'password', or 'api_key'");
+        }
+        if (!type.equals("elasticsearch")) {
+            // A mirror would delete documents that the user may want to keep.
+            members.withArrayProperty("accept").add(Risk.UNORDERED_DESTINATION.word());
+            destination.note(
+                    "type",
+                    "a late request can leave an old document; if only this sink writes the index, set 'mirror: true' in place of accepting unordered_destination");
         }
         destination.text("timeout_seconds").ifPresent(seconds -> members.put("timeout", seconds + "s"));
         batchSize(destination, MAX_SINK_BATCH);

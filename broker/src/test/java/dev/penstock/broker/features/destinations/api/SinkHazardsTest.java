@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The settings of sinks that are refused because they give a wrong result. */
 class SinkHazardsTest {
 
-    private static final String SEARCH = "'type':'meilisearch','endpoint':'http://127.0.0.1:1'";
+    private static final String SEARCH = "'type':'opensearch','endpoint':'http://127.0.0.1:1'";
 
     private static TestNode node;
 
@@ -78,6 +78,12 @@ class SinkHazardsTest {
             'type':'redis','endpoint':'redis://127.0.0.1:1','key':'feed'                                         | ""
             'type':'sns','endpoint':'http://127.0.0.1:1','topic_arn':'arn:aws:sns:eu-west-1:123456789012:t'      | unordered_destination
             'type':'sqs','queue_url':'http://127.0.0.1:1/1/q'                                                    | unordered_destination
+            'type':'meilisearch','endpoint':'http://127.0.0.1:1'                                                 | unordered_destination
+            'type':'typesense','endpoint':'http://127.0.0.1:1','api_key':'k'                                     | unordered_destination
+            'type':'meilisearch','endpoint':'http://127.0.0.1:1','mirror':true,'background_rate':0               | unordered_destination
+            'type':'meilisearch','endpoint':'http://127.0.0.1:1','mirror':true                                   | ""
+            'type':'meilisearch','endpoint':'http://127.0.0.1:1','filter':{'actions':['insert','read']}          | ""
+            'type':'meilisearch','endpoint':'http://127.0.0.1:1','accept':['unordered_destination']              | ""
             'type':'sqs','queue_url':'http://127.0.0.1:1/1/q.fifo'                                               | ""
             'type':'sqs','queue_url':'http://127.0.0.1:1/1/q','ordering':'none'                                  | ""
             'type':'sqs','queue_url':'http://127.0.0.1:1/1/q','filter':{'actions':['insert']}                    | ""

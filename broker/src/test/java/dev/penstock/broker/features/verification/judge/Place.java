@@ -136,7 +136,7 @@ interface Place {
 
         @Override
         public String sink(int target) {
-            return "'endpoint':'%s','api_key':'%s','index':'`%s_%d_` + metadata.table'"
+            return "'endpoint':'%s','api_key':'%s','accept':['unordered_destination'],'index':'`%s_%d_` + metadata.table'"
                     .formatted(url, SearchProcess.MEILISEARCH_KEY, name, target);
         }
 

@@ -217,9 +217,7 @@ final class KafkaConnection implements AutoCloseable {
         }
         if (own.isEmpty()) {
             if (event.action() == Action.TRUNCATE && isCompacted(event)) {
-                tables.reportStale(TableName.text(event.schema(), event.table())
-                        + " was truncated, and its former rows stay in a compacted topic; pause the sink, delete"
-                        + " the topic's records, resume the sink, and backfill the tables of that topic");
+                holdOrReport(event, tables);
             }
             return own;
         }
@@ -229,6 +227,18 @@ final class KafkaConnection implements AutoCloseable {
                 own.get(0).key() == null && mayChangeRows(event, tables) ? inPartitionOfTable(event, own.get(0)) : own;
             case MESSAGE, GAP -> own;
         };
+    }
+
+    private void holdOrReport(SinkEvent truncate, SourceTables tables) {
+        String cause = TableName.text(truncate.schema(), truncate.table())
+                + " was truncated, and its former rows stay in a compacted topic; ";
+        if (settings.isStrict()) {
+            throw new KnownFailure(Outcome.needsRepair(Failure.of(cause
+                    + "empty the topic, run penstock sinks skip, and backfill any other tables of that topic,"
+                    + " or keep the rows by leaving the action truncate out of the sink's filter")));
+        }
+        tables.reportStale(cause
+                + "pause the sink, delete the topic's records, resume the sink, and backfill the tables of that topic");
     }
 
     private boolean isCompacted(SinkEvent truncate) throws ExecutionException, InterruptedException {

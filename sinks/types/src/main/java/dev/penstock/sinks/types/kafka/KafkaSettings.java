@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param newTopics is empty if the sink must not create topics
  * @param compression a value of Kafka's {@code compression.type}
  * @param timeoutMillis the time that a batch may take
+ * @param isStrict whether the truncate of a table with a compacted topic holds the sink, and does not only raise an alert
  */
 public record KafkaSettings(
         KafkaAccess access,
@@ -17,7 +18,8 @@ public record KafkaSettings(
         RecordRules records,
         Optional<NewTopics> newTopics,
         String compression,
-        long timeoutMillis) {
+        long timeoutMillis,
+        boolean isStrict) {
 
     /** Says whether the sink uses transactions that hold its position, and whether it writes if Kafka refuses them. */
     public enum ExactlyOnce {

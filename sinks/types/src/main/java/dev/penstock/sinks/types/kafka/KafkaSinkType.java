@@ -9,6 +9,7 @@ import dev.penstock.expressions.formats.MessageShape;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.kafka.RecordRules.Envelope;
+import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.spi.Destination;
 import dev.penstock.sinks.types.spi.EventTexts;
 import dev.penstock.sinks.types.spi.IamLogin;
@@ -214,7 +215,8 @@ public final class KafkaSinkType implements SinkType {
                 records(config),
                 newTopics(config),
                 config.get(COMPRESSION),
-                config.timeoutMillis());
+                config.timeoutMillis(),
+                SinkFields.isStrict(config.group()));
     }
 
     private static RecordRules records(SinkConfig config) {

@@ -3,16 +3,19 @@ package dev.penstock.sinks.types.queues;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TraceHeaders;
+import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.spi.SinkConfig;
+import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TableName;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -25,7 +28,8 @@ public record QueueMessages(
         Routing routing,
         Map<String, List<String>> keyColumns,
         boolean isOrdered,
-        boolean acceptsDisorder) {
+        boolean acceptsDisorder,
+        boolean isStrict) {
 
     public static final String ACTION = "penstock-action";
 
@@ -38,22 +42,24 @@ public record QueueMessages(
                 routing,
                 config.group().keyColumns(),
                 config.group().ordering() == GroupConfig.Ordering.KEY,
-                AcceptedRisks.of(config.group()).contains(Risk.UNORDERED_DESTINATION));
+                AcceptedRisks.of(config.group()).contains(Risk.UNORDERED_DESTINATION),
+                SinkFields.isStrict(config.group()));
     }
 
-    /** Returns a reason for each table whose messages a FIFO queue may deliver out of their order. */
-    List<String> disorderOf(Collection<QueueMessage> messages) {
-        if (!isOrdered || acceptsDisorder) {
-            return List.of();
+    /** Returns why a FIFO queue may deliver the event out of its order. For a strict sink it throws {@link SinkFailure} instead. */
+    Optional<String> disorderOf(SinkEvent event) {
+        if (!isOrdered || acceptsDisorder || !MessageOrder.crossesGroups(event, keyColumns)) {
+            return Optional.empty();
         }
-        return messages.stream()
-                .map(QueueMessage::event)
-                .filter(event -> MessageOrder.crossesGroups(event, keyColumns))
-                .map(event -> TableName.text(event.schema(), event.table())
-                        + " had a truncate or a change of a key, which consumers of a FIFO queue can get out of order;"
-                        + " check what they have stored, or add unordered_destination to the sink's setting accept")
-                .distinct()
-                .toList();
+        String cause = TableName.text(event.schema(), event.table())
+                + " had a truncate or a change of a key, which consumers of a FIFO queue can get out of order; ";
+        String accept = ", or add unordered_destination to the sink's setting accept";
+        if (isStrict) {
+            throw new SinkFailure(Outcome.needsRepair(Failure.of(cause
+                    + "let them empty the queue, make this change in what they have stored, and run penstock sinks skip"
+                    + accept)));
+        }
+        return Optional.of(cause + "check what they have stored" + accept);
     }
 
     /** The function throws {@link InvalidEventException}. */

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -103,11 +104,15 @@ public final class QueueSink implements Sink {
         Function<SinkEvent, QueueMessage> toMessage = messages.in(batch);
         Map<Long, QueueMessage> admitted = new LinkedHashMap<>();
         Map<Long, Outcome> failures = new HashMap<>();
+        Set<String> disorder = new LinkedHashSet<>();
         for (SinkEvent event : batch.events()) {
             try {
                 if (event.action() != Action.GAP && failures.isEmpty()) {
                     QueueMessage message = toMessage.apply(event);
                     connected.admit(message);
+                    if (connected.ordersByGroup()) {
+                        messages.disorderOf(event).ifPresent(disorder::add);
+                    }
                     admitted.put(event.offset(), message);
                 }
             } catch (InvalidEventException e) {
@@ -116,9 +121,7 @@ public final class QueueSink implements Sink {
                 failures.put(event.offset(), failure.outcome());
             }
         }
-        if (connected.ordersByGroup()) {
-            messages.disorderOf(admitted.values()).forEach(batch.tables()::reportStale);
-        }
+        disorder.forEach(batch.tables()::reportStale);
         for (List<QueueMessage> round : rounds(admitted.values(), messages.isOrdered() && connected.keepsOrder())) {
             requireLeadership();
             if (!publish(connected, round, failures) || System.nanoTime() - deadlineNanos > 0) {

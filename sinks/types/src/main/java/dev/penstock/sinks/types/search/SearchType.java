@@ -5,6 +5,7 @@ import static dev.penstock.base.settings.ValueType.require;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.httpclient.EndpointAddress;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
 import dev.penstock.base.settings.ValueType;
@@ -163,7 +164,24 @@ public record SearchType(String name, String product, SearchEngine engine) imple
 
     @Override
     public List<Hazard> hazards(SinkConfig config) {
-        return SharedTargets.of(config, INDEX, config.find(ID));
+        List<Hazard> all = new ArrayList<>(SharedTargets.of(config, INDEX, config.find(ID)));
+        if (mayKeepLateWrites(config)) {
+            all.add(
+                    Hazard.of(
+                            Risk.UNORDERED_DESTINATION,
+                            product
+                                    + " cannot refuse a late request of a former leader, so an old state of a row can stay in the index",
+                            "Make the sink a mirror with a background_rate above 0, which corrects that, and deletes the documents that have no row"));
+        }
+        return all;
+    }
+
+    /** A row that is only inserted has no older state. */
+    private boolean mayKeepLateWrites(SinkConfig config) {
+        List<String> actions = config.group().filter().actions();
+        boolean onlyAdds = !actions.isEmpty() && List.of("insert", "read").containsAll(actions);
+        boolean isCorrected = config.get(CopySettings.MIRROR) && config.get(CopySettings.BACKGROUND_RATE) > 0;
+        return !usesOffsetsAsVersions() && !onlyAdds && !isCorrected;
     }
 
     @Override

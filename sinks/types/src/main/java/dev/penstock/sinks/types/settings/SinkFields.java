@@ -40,6 +40,10 @@ public record SinkFields(
     private static final int STREAM_ORIGIN = 17;
     private static final int CLUSTER = 18;
     private static final int GUARDED = 28;
+    private static final int STRICTNESS = 51;
+
+    /** Makes a sink hold at an event that its queue or topic cannot follow. */
+    public static final TaggedFields STRICT = TaggedFields.NONE.with(STRICTNESS, new byte[] {1});
 
     /** Makes a sink stop at a target that another cluster has written. */
     public static final TaggedFields GUARD = TaggedFields.NONE.with(GUARDED, new byte[] {1});
@@ -74,6 +78,11 @@ public record SinkFields(
     /** Returns false for a sink from before this guard, and for one that an operator has let take over its targets. */
     public static boolean isGuarded(GroupConfig sink) {
         return sink.settings().has(GUARDED);
+    }
+
+    /** Returns false for a sink from before {@link #STRICT}, which raises an alert and goes on. */
+    public static boolean isStrict(GroupConfig sink) {
+        return sink.settings().has(STRICTNESS);
     }
 
     /** Returns the change for an operator who resumes a group. A sink that its guard has stopped may then take over its targets. */
@@ -124,7 +133,15 @@ public record SinkFields(
     public static TaggedFields recordedIn(GroupConfig group) {
         TaggedFields recorded = TaggedFields.NONE;
         for (int tag : new int[] {
-            DISABLED, FAILING_SINCE, GAP, STREAM_ORIGIN, CLUSTER, GUARDED, MigrationField.TAG, VerificationField.TAG
+            DISABLED,
+            FAILING_SINCE,
+            GAP,
+            STREAM_ORIGIN,
+            CLUSTER,
+            GUARDED,
+            STRICTNESS,
+            MigrationField.TAG,
+            VerificationField.TAG
         }) {
             recorded = recorded.with(tag, group.settings().get(tag));
         }

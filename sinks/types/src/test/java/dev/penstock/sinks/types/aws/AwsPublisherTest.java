@@ -4,12 +4,14 @@ import static dev.penstock.sinks.types.queues.TestSinks.assertFault;
 import static dev.penstock.sinks.types.queues.TestSinks.check;
 import static dev.penstock.sinks.types.queues.TestSinks.update;
 import static dev.penstock.sinks.types.queues.TestSinks.write;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.base.aws.AwsIdentity;
 import dev.penstock.base.aws.SinkCredentials;
 import dev.penstock.base.config.SettingsFile;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.Sink;
@@ -18,12 +20,14 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.sinks.types.queues.StaleReports;
 import dev.penstock.sinks.types.queues.TestSinks;
+import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.sns.SnsSinkType;
 import dev.penstock.sinks.types.sqs.SqsSinkType;
 import dev.penstock.storage.model.Action;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,29 @@ class AwsPublisherTest {
         assertThat(reports.reasons)
                 .map(reason -> reason.substring(0, reason.indexOf(' ')))
                 .containsExactly("public.moved", "public.emptied");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldHoldAtWhatAFifoQueueCannotOrderUnlessThatIsAccepted(boolean truncates) throws Exception {
+        SinkEvent[] events = {
+            rows.add(Action.UPDATE, "t", "{\"id\":1}", "{\"id\":1,\"a\":2}", "{\"a\":1}", "[]"),
+            truncates
+                    ? rows.add(Action.TRUNCATE, "t", "", "null", "{}", "[]")
+                    : rows.add(Action.UPDATE, "t", "{\"id\":2}", "{\"id\":2}", "{\"id\":1}", "[]"),
+            rows.add(Action.INSERT, "t", "{\"id\":3}", "{\"id\":3}", "{}", "[]")
+        };
+        queues.store(SinkFields.STRICT);
+
+        List<Outcome> outcomes = TestSinks.send(sink("sqs", "orders.fifo", OWN_KEY), events);
+
+        assertThat(outcomes).hasSize(2).startsWith(Outcome.ACCEPTED);
+        TestSinks.assertFault(outcomes.getLast(), Outcome.Fault.NEEDS_REPAIR, "public.t", "sinks skip");
+
+        queues.store(
+                SinkFields.STRICT.with(AcceptedRisks.SETTING.tag(), "[\"unordered_destination\"]".getBytes(UTF_8)));
+
+        TestSinks.write(sink("sqs", "orders.fifo", OWN_KEY), events);
     }
 
     @Test

@@ -235,7 +235,25 @@ class KafkaSinkTest {
     }
 
     @Test
+    void shouldHoldAtATruncateOnlyIfItsTopicIsCompacted() throws Exception {
+        settings.newTopics = new KafkaSettings.NewTopics(1, 1, true);
+
+        List<Outcome> outcomes = settings.send(
+                order(1),
+                events.add(Action.INSERT, "log", "", "{\"line\":1}", "{}", "[]"),
+                events.add(Action.TRUNCATE, "log", "", "null", "{}", "[]"),
+                events.add(Action.TRUNCATE, "orders", "", "null", "{}", "[]"),
+                order(2));
+
+        assertThat(outcomes).hasSize(4).startsWith(ACCEPTED, ACCEPTED, ACCEPTED);
+        assertThat(outcomes.getLast().fault()).isEqualTo(Outcome.Fault.NEEDS_REPAIR);
+        assertThat(outcomes.getLast().reason()).contains("public.orders was truncated", "sinks skip");
+        assertThat(kafka.read(orders)).hasSize(1);
+    }
+
+    @Test
     void shouldReportATruncateOnlyIfItsTopicIsCompacted() {
+        settings.isStrict = false;
         settings.newTopics = new KafkaSettings.NewTopics(1, 1, true);
         StaleReports reports = new StaleReports();
         SinkBatch batch = reports.batch(

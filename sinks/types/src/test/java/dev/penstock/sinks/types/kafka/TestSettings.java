@@ -29,6 +29,7 @@ final class TestSettings {
     Function<SinkEvent, String> key;
     boolean tombstones = true;
     boolean truncates;
+    boolean isStrict = true;
     RecordRules.Envelope envelope = RecordRules.Envelope.OTHER;
     KafkaSettings.NewTopics newTopics = new KafkaSettings.NewTopics(0, 0, false);
     KafkaSettings.ExactlyOnce exactlyOnce = KafkaSettings.ExactlyOnce.PREFERRED;
@@ -63,7 +64,8 @@ final class TestSettings {
                         name, Optional.ofNullable(topic), Optional.ofNullable(key), tombstones, truncates, envelope),
                 Optional.ofNullable(newTopics),
                 compression,
-                timeoutMillis);
+                timeoutMillis,
+                isStrict);
     }
 
     /** Returns the sink of a node that stays the leader. */

@@ -116,7 +116,7 @@ class QueueSinkTest {
     }
 
     private static QueueMessages messages(Map<String, List<String>> keyColumns) {
-        return new QueueMessages("sink", Routing.to(""), keyColumns, true, false);
+        return new QueueMessages("sink", Routing.to(""), keyColumns, true, false, true);
     }
 
     private List<QueueMessage> firstMessages(int count, Map<String, List<String>> keyColumns) {

@@ -23,6 +23,7 @@ import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.TestPorts;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -38,6 +39,7 @@ public final class TestSinks implements AfterEachCallback {
     private final SinkType type;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private HttpEndpointClient http;
+    private TaggedFields fields = TaggedFields.NONE;
     private SinkCredentials aws = SinkCredentials.NONE;
     private AddressRule rule = AddressRule.allowing(List.of("127.0.0.1"));
 
@@ -47,6 +49,11 @@ public final class TestSinks implements AfterEachCallback {
 
     public void forbidLoopback() {
         rule = AddressRule.allowing(List.of());
+    }
+
+    /** Sets the tagged fields of the groups of later sinks. */
+    public void store(TaggedFields ofGroup) {
+        fields = ofGroup;
     }
 
     public void lend(SinkCredentials credentials) {
@@ -64,8 +71,10 @@ public final class TestSinks implements AfterEachCallback {
         try {
             ObjectNode request = (ObjectNode) new YAMLMapper().readTree("{timeout: 3m, " + members + "}");
             type.normalize(request);
-            GroupConfig group =
-                    new GroupConfig.Builder().ordering(GroupConfig.Ordering.KEY).build();
+            GroupConfig group = new GroupConfig.Builder()
+                    .ordering(GroupConfig.Ordering.KEY)
+                    .build()
+                    .withSettings(fields);
             return type.destination(
                     new SinkConfig(name, "test", "main", group, SettingValues.read(type.allSettings(), request)),
                     ports());
