@@ -107,12 +107,23 @@ public final class KeyService {
         return configured.contains(id);
     }
 
-    /** Creates a new secret for the key. The old one stays valid for {@code overlapMillis} of log time. */
+    /**
+     * Creates a new secret for the key. The old one stays valid for {@code overlapMillis} of log time. A key has at most two secrets, so
+     * during an overlap only a rotation without one is possible, which ends both on purpose.
+     */
     public CompletableFuture<Issued> rotate(String id, long overlapMillis) {
         try {
             ApiKeyState key = known(id);
             if (key.revoked()) {
                 throw new Refused(ErrorCode.KEY_REVOKED, "the key '" + id + "' is revoked; create another");
+            }
+            if (overlapMillis > 0 && listed(key).previousMillis() > 0) {
+                throw new Refused(
+                        ErrorCode.KEY_CHANGED,
+                        "the key '" + id
+                                + "' was rotated already, and another rotation would end its old secret, which programs may still use."
+                                + " If none does, run `penstock keys revoke " + id
+                                + " --previous` first. If you have lost the new secret, create another key, and give it to the programs before the overlap ends");
             }
             return issue(id, key.revision(), key.scopes(), overlapMillis);
         } catch (Refused refused) {

@@ -141,6 +141,20 @@ class KeysTest {
     }
 
     @Test
+    void shouldNotEndTheSecretInUseWhenARotationIsRepeated() {
+        Issued old = create("app");
+        Issued fresh = service.rotate("app", HOUR).join();
+
+        assertThat(refusal(service.rotate("app", HOUR))).isEqualTo(ErrorCode.KEY_CHANGED);
+        assertThat(secrets("app")).containsExactly(fresh.secret(), old.secret());
+
+        service.revoke("app", true).join();
+        service.rotate("app", HOUR).join();
+        log.advanceOnly(HOUR);
+        assertThat(service.rotate("app", HOUR).join().previousMillis()).isEqualTo(HOUR);
+    }
+
+    @Test
     void shouldVoidTheOldSecretAlone() {
         create("app");
         Issued fresh = service.rotate("app", HOUR).join();

@@ -72,6 +72,18 @@ class WebhooksApiTest {
     }
 
     @Test
+    void shouldNotEndTheSecretInUseWhenARotationIsRepeated() throws IOException {
+        call(201, "POST", "", HOOK);
+        call(200, "POST", "/hook/rotate-secret", "{}");
+
+        assertThat(call(409, "POST", "/hook/rotate-secret", "{}").path("detail").asText())
+                .contains("--overlap 0");
+
+        call(200, "POST", "/hook/rotate-secret", "{\"overlap\":0}");
+        call(200, "POST", "/hook/rotate-secret", "{}");
+    }
+
+    @Test
     void shouldRetryAWebhookOrItsGroupAndRefuseBadInput() throws IOException {
         call(201, "POST", "", HOOK);
         client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"workers\"}");
