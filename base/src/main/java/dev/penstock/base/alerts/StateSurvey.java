@@ -2,6 +2,7 @@ package dev.penstock.base.alerts;
 
 import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.status.BackupStatus;
 import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.storage.model.BackfillWait;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -172,8 +174,8 @@ public record StateSurvey(
      * @param hazards the risks that it runs without having accepted them
      * @param largeValue the cause of the last failure of its filter
      */
-    public record Unsent(List<Hazard> hazards, Optional<UnsentValue> largeValue) {
-        public static final Unsent NONE = new Unsent(List.of(), Optional.empty());
+    public record Unsent(List<Hazard> hazards, Set<Risk> accepted, Optional<UnsentValue> largeValue) {
+        public static final Unsent NONE = new Unsent(List.of(), Set.of(), Optional.empty());
     }
 
     /**

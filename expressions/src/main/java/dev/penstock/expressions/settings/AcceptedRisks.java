@@ -67,6 +67,15 @@ public final class AcceptedRisks {
         return named(value.valueStream().map(JsonNode::textValue).toList());
     }
 
+    /** Returns the value of {@code --accept} that adds risks to the accepted ones, because the option replaces them all. */
+    public static String option(Set<Risk> accepted, Stream<Risk> more) {
+        return Stream.concat(accepted.stream(), more)
+                .map(Risk::word)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(","));
+    }
+
     public static JsonNode write(Collection<Risk> risks) {
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         risks.stream().map(Risk::word).distinct().sorted().forEach(array::add);

@@ -11,6 +11,7 @@ import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -83,7 +84,9 @@ public final class GroupRules {
                 "The " + Words.called(group) + " can get wrong results, for which a new one would be refused: " + risks
                         + ".",
                 "The command `penstock groups show " + group.name() + "` has the causes" + cure
-                        + ". If this is intended, run `penstock groups update " + group.name() + " --accept " + risks
+                        + ". If this is intended, run `penstock groups update " + group.name() + " --accept "
+                        + AcceptedRisks.option(
+                                group.unsent().accepted(), hazards.stream().map(Hazard::risk))
                         + "`.");
     }
 

@@ -17,6 +17,7 @@ import dev.penstock.broker.features.groups.AcceptedLoss;
 import dev.penstock.broker.features.groups.UnclaimedRules;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.verification.VerificationRules;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
@@ -187,7 +188,10 @@ public final class StateSurveyor {
                             waiting.contains(group.id()),
                             Optional.ofNullable(stalls.get(group.id())),
                             Optional.ofNullable(sinks.get(group.name())),
-                            new StateSurvey.Unsent(needs.hazards(), unsent),
+                            new StateSurvey.Unsent(
+                                    needs.hazards(),
+                                    needs.hazards().isEmpty() ? Set.of() : AcceptedRisks.of(group.config()),
+                                    unsent),
                             Optional.ofNullable(unused.get(group.id())));
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)

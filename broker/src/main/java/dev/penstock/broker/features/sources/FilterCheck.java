@@ -137,7 +137,10 @@ public final class FilterCheck {
                                         + ", and would stop working without it",
                                 "",
                                 "Change it first, or let it accept the risk with `penstock groups update "
-                                        + group.name() + " --accept unknown_names`",
+                                        + group.name() + " --accept "
+                                        + AcceptedRisks.option(
+                                                AcceptedRisks.of(group.config()), Stream.of(Risk.UNKNOWN_NAMES))
+                                        + "`",
                                 List.of())))
                 .limit(FilterWarnings.MAX_WARNINGS)
                 .toList();

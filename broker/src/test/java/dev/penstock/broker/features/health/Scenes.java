@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** For each code of the catalogue, a cluster that has this fault. */
 public final class Scenes {
@@ -307,7 +308,7 @@ public final class Scenes {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        new StateSurvey.Unsent(List.of(hazard), Optional.empty()),
+                        new StateSurvey.Unsent(List.of(hazard), Set.of(), Optional.empty()),
                         Optional.empty())));
     }
 

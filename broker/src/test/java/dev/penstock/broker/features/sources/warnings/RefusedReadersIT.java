@@ -159,6 +159,7 @@ class RefusedReadersIT {
                 send(400, "POST", "/v1/sources/main/exclude-columns", "{'table':'public.people','columns':['tenant']}");
 
         assertThat(refusal.at("/risks/0/cause").asText()).contains("reads reads public.people.tenant");
+        assertThat(refusal.path("detail").asText()).contains("update reads --accept missing_old_values,unknown_names");
     }
 
     @ParameterizedTest
