@@ -20,6 +20,7 @@ public final class Timers {
      * @param maxOverdue a duration such as {@code 1d}, or empty for no limit. A row that is more overdue when it is written is late. The default is
      *     seven days.
      * @param lateRows {@code hold}, which is the default, or {@code skip}
+     * @param accept the risks to run on purpose, which are otherwise refused, such as {@code time_zone}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Rule(
@@ -31,7 +32,8 @@ public final class Timers {
             @Nullable List<String> columns,
             @Nullable List<String> with,
             @Nullable String maxOverdue,
-            @Nullable String lateRows) {
+            @Nullable String lateRows,
+            @Nullable List<String> accept) {
 
         public Rule(
                 @Nullable String table,
@@ -42,16 +44,22 @@ public final class Timers {
                 @Nullable List<String> columns,
                 @Nullable List<String> with,
                 @Nullable String maxOverdue) {
-            this(table, due, where, timeZone, fireOverdue, columns, with, maxOverdue, null);
+            this(table, due, where, timeZone, fireOverdue, columns, with, maxOverdue, null, null);
         }
 
         /** Late rows then never fire, instead of being held back. */
         public Rule skippingLateRows() {
-            return new Rule(table, due, where, timeZone, fireOverdue, columns, with, maxOverdue, "skip");
+            return new Rule(table, due, where, timeZone, fireOverdue, columns, with, maxOverdue, "skip", accept);
+        }
+
+        public Rule accepting(String... risks) {
+            return new Rule(
+                    table, due, where, timeZone, fireOverdue, columns, with, maxOverdue, lateRows, List.of(risks));
         }
 
         public Rule withMaxOverdue(Duration limit) {
-            return new Rule(table, due, where, timeZone, fireOverdue, columns, with, limit.toMillis() + "ms", lateRows);
+            return new Rule(
+                    table, due, where, timeZone, fireOverdue, columns, with, limit.toMillis() + "ms", lateRows, accept);
         }
 
         /** @param where empty for all rows */

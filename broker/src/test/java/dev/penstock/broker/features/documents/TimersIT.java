@@ -220,6 +220,10 @@ class TimersIT {
         assertThat(run("timers add visit --table visits --due at --accept time_zone")
                         .err())
                 .containsIgnoringWhitespaces("the database's time zone is Europe/Berlin");
+        Timers.Rule inUtc = Timers.Rule.of("visits", "at", "").accepting("time_zone");
+        assertThat(cluster.client().timers().add("utc-visit", null, inUtc).timeZone())
+                .isEqualTo("UTC");
+        cluster.send(0, "DELETE", "/v1/timers/utc-visit", "");
 
         cluster.postgres().execute("drop index visits_at");
         awaitAlert("timer_lacks_index");
