@@ -44,11 +44,6 @@ public final class SourcePreflight {
 
     private SourcePreflight() {}
 
-    /** All problems; empty if the source can be set up and read. Blocks while it connects. */
-    public static List<SetupProblem> check(SourceConfig config) {
-        return examine(config).problems();
-    }
-
     /** Blocks while it connects. */
     public static Result examine(SourceConfig config) {
         Target target = Doctor.target(config);

@@ -39,7 +39,7 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
     }
 
     private String refusal(SourceConfig config) {
-        List<SetupProblem> problems = SourcePreflight.check(config);
+        List<SetupProblem> problems = SourcePreflight.examine(config).problems();
         assertThat(problems).hasSize(1);
         return problems.get(0).detail();
     }
@@ -48,7 +48,7 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
     void shouldBeginWithTheChangesThatAnAdoptedSlotHolds() throws SQLException {
         source.sql(PUBLISH, slot(source.slot), "insert into t values (1)");
 
-        assertThat(SourcePreflight.check(adopting())).isEmpty();
+        assertThat(SourcePreflight.examine(adopting()).problems()).isEmpty();
         source.start(adopting(), source.log, 1);
         source.sql("delete from t");
 
@@ -59,7 +59,7 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
     void shouldAdoptASlotOlderThanItsPublicationIfNothingChangedInBetween() throws SQLException {
         source.sql(slot(source.slot), PUBLISH, "insert into t values (1)");
 
-        assertThat(SourcePreflight.check(adopting())).isEmpty();
+        assertThat(SourcePreflight.examine(adopting()).problems()).isEmpty();
         source.start(adopting(), source.log, 1);
 
         assertThat(source.events(1)).extracting(ChangeEvent::action).containsExactly(Action.INSERT);
@@ -78,7 +78,7 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
         source.sql(advance);
 
         // then
-        assertThat(SourcePreflight.check(adopting())).isEmpty();
+        assertThat(SourcePreflight.examine(adopting()).problems()).isEmpty();
     }
 
     @Test

@@ -420,7 +420,7 @@ class DoctorIT {
             SourceConfig elsewhere = source.config("public.t")
                     .withAccount("jdbc:postgresql://localhost:" + replica.port() + "/postgres", "postgres", () -> "");
             Report report = Doctor.examine(elsewhere);
-            List<SetupProblem> problems = SourcePreflight.check(elsewhere);
+            List<SetupProblem> problems = SourcePreflight.examine(elsewhere).problems();
             if (isAtLeast(190_000)) {
                 assertThat(found(report, Check.DRY_RUN))
                         .singleElement()

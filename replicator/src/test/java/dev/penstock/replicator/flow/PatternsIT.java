@@ -113,7 +113,7 @@ class PatternsIT extends PostgresTestBase {
 
     @Test
     void shouldTakeAQuotedStarForAName() {
-        assertThat(SourcePreflight.check(source.config("x.\"a*\"")))
+        assertThat(SourcePreflight.examine(source.config("x.\"a*\"")).problems())
                 .extracting(SetupProblem::code)
                 .containsExactly("table_missing");
     }
@@ -123,10 +123,11 @@ class PatternsIT extends PostgresTestBase {
         source.sql("create table keyless(n int)");
 
         for (SourceConfig config : List.of(source.config("empty.*"), asSuperuser("y.*"), asSuperuser("x.z*"))) {
-            assertThat(SourcePreflight.check(config).toString())
+            assertThat(SourcePreflight.examine(config).problems().toString())
                     .contains("no such table: " + config.tables().get(0));
         }
-        assertThat(SourcePreflight.check(asSuperuser("x.*")).toString()).contains("DELETEs of x.keyless");
+        assertThat(SourcePreflight.examine(asSuperuser("x.*")).problems().toString())
+                .contains("DELETEs of x.keyless");
         SourceHarness.awaitCode(source.launch(asSuperuser("x.*"), source.log, 1), "publication_missing");
         assertThat(source.ask("select count(*) from pg_publication")).isEqualTo("0");
     }

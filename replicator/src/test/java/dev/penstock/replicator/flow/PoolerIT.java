@@ -70,7 +70,7 @@ class PoolerIT extends PostgresTestBase {
 
         // when
         Report report = Doctor.examine(config());
-        List<SetupProblem> problems = SourcePreflight.check(config());
+        List<SetupProblem> problems = SourcePreflight.examine(config()).problems();
         Replicator replicator = source.launch(config(), source.log, 1);
         String detail = SourceHarness.awaitCode(replicator, "pooler").detail().whole();
         replicator.close();

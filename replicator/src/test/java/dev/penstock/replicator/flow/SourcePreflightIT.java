@@ -41,7 +41,7 @@ class SourcePreflightIT extends PostgresTestBase {
     @Test
     void shouldFindNothingWrong() throws SQLException {
         source.sql("create publication penstock for table t");
-        assertThat(SourcePreflight.check(source.config())).isEmpty();
+        assertThat(SourcePreflight.examine(source.config()).problems()).isEmpty();
         assertThat(source.ask("select count(*) from pg_replication_slots where slot_name = '" + source.slot + "'"))
                 .isEqualTo("0");
     }
@@ -50,11 +50,13 @@ class SourcePreflightIT extends PostgresTestBase {
     void shouldNameAnUnreachableServer() {
         SourceConfig config = source.config("x.t");
         only(
-                SourcePreflight.check(with(config, "jdbc:postgresql://localhost:1/shop", config.user(), "")),
+                SourcePreflight.examine(with(config, "jdbc:postgresql://localhost:1/shop", config.user(), ""))
+                        .problems(),
                 "unreachable",
                 "check host, port");
         only(
-                SourcePreflight.check(with(config, "jdbc:mysql://x/y", config.user(), "")),
+                SourcePreflight.examine(with(config, "jdbc:mysql://x/y", config.user(), ""))
+                        .problems(),
                 "unreachable",
                 "jdbc:postgresql:");
     }
@@ -72,7 +74,7 @@ class SourcePreflightIT extends PostgresTestBase {
         SourceConfig several = with(config, url, config.user(), SourceHarness.PASSWORD);
 
         // then
-        assertThat(SourcePreflight.check(several)).isEmpty();
+        assertThat(SourcePreflight.examine(several).problems()).isEmpty();
         source.start(several, source.log, 1);
         source.sql("insert into t values (1)");
         source.events(1);
@@ -83,7 +85,8 @@ class SourcePreflightIT extends PostgresTestBase {
         SourceConfig config = source.config("x.t");
         String url = "jdbc:postgresql://localhost:" + postgres.port() + "/no_such";
         only(
-                SourcePreflight.check(with(config, url, config.user(), SourceHarness.PASSWORD)),
+                SourcePreflight.examine(with(config, url, config.user(), SourceHarness.PASSWORD))
+                        .problems(),
                 "database_missing",
                 "create the database");
     }
@@ -92,7 +95,8 @@ class SourcePreflightIT extends PostgresTestBase {
     void shouldNameAMissingRole() {
         SourceConfig config = source.config("x.t");
         only(
-                SourcePreflight.check(with(config, config.jdbcUrl(), "nobody_here", "any")),
+                SourcePreflight.examine(with(config, config.jdbcUrl(), "nobody_here", "any"))
+                        .problems(),
                 "authentication_failed",
                 "must exist WITH LOGIN");
     }
@@ -106,12 +110,14 @@ class SourcePreflightIT extends PostgresTestBase {
 
         // then
         only(
-                SourcePreflight.check(with(config, config.jdbcUrl(), plain, "plain")),
+                SourcePreflight.examine(with(config, config.jdbcUrl(), plain, "plain"))
+                        .problems(),
                 "privilege_missing",
                 "GRANT CONNECT ON DATABASE");
         source.sql("grant connect on database " + source.database + " to " + plain);
         only(
-                SourcePreflight.check(with(config, config.jdbcUrl(), plain, "plain")),
+                SourcePreflight.examine(with(config, config.jdbcUrl(), plain, "plain"))
+                        .problems(),
                 "replication_privilege_missing",
                 "ALTER ROLE \"" + plain + "\" REPLICATION");
         source.sql("drop owned by " + plain, "drop role " + plain);
@@ -119,16 +125,16 @@ class SourcePreflightIT extends PostgresTestBase {
 
     @Test
     void shouldNameWhatThePublicationLacks() throws SQLException {
-        only(SourcePreflight.check(source.config()), "publication_missing", "run CREATE PUBLICATION");
+        only(SourcePreflight.examine(source.config()).problems(), "publication_missing", "run CREATE PUBLICATION");
         only(
-                SourcePreflight.check(source.config("x.t")),
+                SourcePreflight.examine(source.config("x.t")).problems(),
                 "publication_missing",
                 "CREATE PUBLICATION \"penstock\" FOR TABLE \"x\".\"t\"");
         source.sql("grant create on database " + source.database + " to " + SourceHarness.ROLE);
-        only(SourcePreflight.check(source.config("x.t")), "publication_missing", "does not own x.t");
-        only(SourcePreflight.check(source.config("x.none")), "table_missing", "x.none");
+        only(SourcePreflight.examine(source.config("x.t")).problems(), "publication_missing", "does not own x.t");
+        only(SourcePreflight.examine(source.config("x.none")).problems(), "table_missing", "x.none");
         source.sql("grant usage on schema x to " + SourceHarness.ROLE, "alter table t owner to " + SourceHarness.ROLE);
-        assertThat(SourcePreflight.check(source.config("x.t"))).isEmpty();
+        assertThat(SourcePreflight.examine(source.config("x.t")).problems()).isEmpty();
     }
 
     /** Postgres would refuse the application's own updates. */
@@ -141,7 +147,7 @@ class SourcePreflightIT extends PostgresTestBase {
                 "alter table t owner to " + SourceHarness.ROLE,
                 "alter table keyless owner to " + SourceHarness.ROLE);
         SourceConfig config = source.config("x.t", "x.keyless");
-        only(SourcePreflight.check(config), "publication_missing", "own UPDATEs and DELETEs of x.keyless");
+        only(SourcePreflight.examine(config).problems(), "publication_missing", "own UPDATEs and DELETEs of x.keyless");
 
         Replicator replicator = source.launch(config, source.log, 1);
 
@@ -162,8 +168,8 @@ class SourcePreflightIT extends PostgresTestBase {
         SourceConfig other = config.withNode("another-cluster", "n1");
 
         // then
-        assertThat(SourcePreflight.check(config)).isEmpty();
-        only(SourcePreflight.check(other), "slot_in_use", "read by another consumer");
+        assertThat(SourcePreflight.examine(config).problems()).isEmpty();
+        only(SourcePreflight.examine(other).problems(), "slot_in_use", "read by another consumer");
     }
 
     @Test
@@ -180,9 +186,10 @@ class SourcePreflightIT extends PostgresTestBase {
         // then
         try (TestPostgres plain = TestPostgres.started("ssl=off")) {
             String url = right.replace(":" + postgres.port(), ":" + plain.port());
-            only(SourcePreflight.check(with(config, url, config.user(), "")), "tls_failed", "ssl = on");
+            only(SourcePreflight.examine(with(config, url, config.user(), "")).problems(), "tls_failed", "ssl = on");
         }
-        assertThat(SourcePreflight.check(with(config, right, config.user(), SourceHarness.PASSWORD)))
+        assertThat(SourcePreflight.examine(with(config, right, config.user(), SourceHarness.PASSWORD))
+                        .problems())
                 .isEmpty();
         Replicator replicator = source.start(with(config, right, config.user(), SourceHarness.PASSWORD), source.log, 1);
         source.sql("insert into t values (1)");
@@ -192,16 +199,20 @@ class SourcePreflightIT extends PostgresTestBase {
                 .isEqualTo("t");
         replicator.close();
         only(
-                SourcePreflight.check(
-                        with(config, "jdbc:postgresql://127.0.0.1" + query + certificate, config.user(), "")),
+                SourcePreflight.examine(
+                                with(config, "jdbc:postgresql://127.0.0.1" + query + certificate, config.user(), ""))
+                        .problems(),
                 "tls_failed",
                 "127.0.0.1 could not be verified");
         only(
-                SourcePreflight.check(with(config, "jdbc:postgresql://localhost" + query + foreign, config.user(), "")),
+                SourcePreflight.examine(
+                                with(config, "jdbc:postgresql://localhost" + query + foreign, config.user(), ""))
+                        .problems(),
                 "tls_failed",
                 "sslrootcert has to name a file with the root");
         only(
-                SourcePreflight.check(with(config, right + ".none", config.user(), "")),
+                SourcePreflight.examine(with(config, right + ".none", config.user(), ""))
+                        .problems(),
                 "tls_failed",
                 "Could not open SSL root certificate file");
     }
@@ -220,18 +231,21 @@ class SourcePreflightIT extends PostgresTestBase {
             // then
             await().atMost(Duration.ofSeconds(40))
                     .untilAsserted(() -> only(
-                            SourcePreflight.check(with(config, config.jdbcUrl(), config.user(), "wr0ng-secret")),
+                            SourcePreflight.examine(with(config, config.jdbcUrl(), config.user(), "wr0ng-secret"))
+                                    .problems(),
                             "authentication_failed",
                             "correct the password in the configuration"));
-            assertThat(SourcePreflight.check(with(config, config.jdbcUrl(), config.user(), "wr0ng-secret"))
+            assertThat(SourcePreflight.examine(with(config, config.jdbcUrl(), config.user(), "wr0ng-secret"))
+                            .problems()
                             .get(0)
                             .detail())
                     .doesNotContain("wr0ng-secret");
             only(
-                    SourcePreflight.check(with(config, config.jdbcUrl(), config.user(), "")),
+                    SourcePreflight.examine(with(config, config.jdbcUrl(), config.user(), ""))
+                            .problems(),
                     "authentication_failed",
                     "none is configured");
-            assertThat(SourcePreflight.check(config))
+            assertThat(SourcePreflight.examine(config).problems())
                     .extracting(SetupProblem::code)
                     .containsExactly("publication_missing");
         } finally {
