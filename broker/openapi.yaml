@@ -3268,7 +3268,7 @@ paths:
       tags:
       - sources
       summary: "Accept a gap, and copy all rows of all tables into the stream again."
-      description: "A backfill that is running starts again. If more than 1,000 would run, the gap is accepted, no backfill starts, and the response is 409 `BACKFILL_EXISTS`: start those of the tables that matter."
+      description: "A backfill that is running starts again. If more than 1,000 would run, the gap is accepted, no backfill starts, and the response is 409 `BACKFILL_EXISTS`: start those of the tables that matter. If several consumers take existing rows, the request must accept `shared_backfill`."
       security:
       - bearer:
         - admin
@@ -3284,8 +3284,7 @@ paths:
         content:
           application/json:
             schema:
-              type: object
-              maxProperties: 0
+              $ref: "#/components/schemas/ResyncRequest"
       responses:
         "200":
           description: The source continues.
@@ -3297,7 +3296,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/AcceptedGap"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -7484,7 +7483,7 @@ components:
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them."
         accept_decoding_bugs:
           type: boolean
-          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. It also accepts partitioned tables on Postgres 14, which can overlook a partition that is attached. Default: false."
         whole_rows:
           type: boolean
           description: "Read from the table the large values that an update has left unchanged, which Postgres does not send. Default: false, but a new source gets true."
@@ -8401,7 +8400,7 @@ components:
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them."
         accept_decoding_bugs:
           type: boolean
-          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. It also accepts partitioned tables on Postgres 14, which can overlook a partition that is attached. Default: false."
         whole_rows:
           type: boolean
           description: "Read from the table the large values that an update has left unchanged, which Postgres does not send. Default: false, but a new source gets true."
@@ -9731,7 +9730,7 @@ components:
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them."
         accept_decoding_bugs:
           type: boolean
-          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. It also accepts partitioned tables on Postgres 14, which can overlook a partition that is attached. Default: false."
         whole_rows:
           type: boolean
           description: "Read from the table the large values that an update has left unchanged, which Postgres does not send. Default: false, but a new source gets true."
@@ -13576,6 +13575,26 @@ components:
           type: boolean
       required:
       - was_paused
+    ResyncRequest:
+      type: object
+      properties:
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - shared_backfill
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+          description: "With `shared_backfill`, several consumers may get the rows."
+      additionalProperties: false
     RetentionLimits:
       type: object
       description: The limits of a stream. A member that is missing means no limit.
@@ -13933,6 +13952,7 @@ components:
           format: int32
         filter_error:
           type: string
+          description: "It is never present, because an event on which the filter fails becomes a dead letter."
       required:
       - id
       - offset
@@ -14749,7 +14769,7 @@ components:
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them."
         accept_decoding_bugs:
           type: boolean
-          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction."
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. It also accepts partitioned tables on Postgres 14, which can overlook a partition that is attached."
         whole_rows:
           type: boolean
           description: "Read from the table the large values that an update has left unchanged, which Postgres does not send."
@@ -16144,7 +16164,7 @@ components:
           type:
           - boolean
           - "null"
-          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Null restores the default."
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. It also accepts partitioned tables on Postgres 14, which can overlook a partition that is attached. Null restores the default."
         whole_rows:
           type:
           - boolean

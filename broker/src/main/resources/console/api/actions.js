@@ -104,8 +104,12 @@ export const addTable = (source, table, as) => ({
     shown: {tables: [table], as: maskedRole(as)},
 });
 
-/** @type {(source: string, verb: 'pause' | 'resume' | 'accept-gap' | 'resync') => Api.Action<unknown>} */
+/** @type {(source: string, verb: 'pause' | 'resume' | 'accept-gap') => Api.Action<unknown>} */
 export const controlSource = (source, verb) => post(['sources', source, verb], words(`sources ${verb}`, [source]));
+
+/** @type {(source: string) => Api.Action<unknown>} */
+export const resyncForAll = (source) =>
+    post(['sources', source, 'resync'], words('sources resync', [source], {accept: 'shared_backfill'}), {accept: ['shared_backfill']});
 
 /** @type {(source: string, drop: boolean) => Api.Action<{detail: string | null}>} */
 export const deleteSource = (source, drop) =>

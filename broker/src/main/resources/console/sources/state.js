@@ -24,10 +24,11 @@ export function walMeter({retained_wal_bytes: retained, wal_limit_bytes: limit})
 /** @param {string} name */
 const waysOn = (name) => h('div.actions',
     confirmButton({label: 'Resync', look: 'primary'}, {
-        question: `Continue ${name}, and copy all rows again?`,
-        consequence: 'The missing changes stay lost. Every group gets every row again, so that its last event is its present state. '
-            + 'Rows that were deleted within the gap are not reported.',
-        action: actions.controlSource(name, 'resync'), done: () => `${name} continues, and copies all rows.`,
+        question: `Continue ${name}, and send all rows to every consumer?`,
+        consequence: 'The missing changes stay lost. Every group, webhook and sink gets all rows of its tables again, so that the '
+            + 'last event of each is its present state. Rows that were deleted within the gap are not reported. '
+            + 'If only some consumers need the rows, accept the gap instead, and start backfills for those.',
+        action: actions.resyncForAll(name), done: () => `${name} continues, and copies all rows.`,
     }),
     confirmButton({label: 'Accept the gap', look: 'danger'}, {
         question: `Continue ${name} without the missing changes?`,

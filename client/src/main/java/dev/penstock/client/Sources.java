@@ -168,11 +168,21 @@ public final class Sources {
      * Resumes a source that was stopped by a gap, without the missing changes. The client does not repeat this request:
      * after {@link PenstockException#NO_ANSWER} check the state of the source.
      *
-     * @param resync true to read all rows of its tables
+     * @param resync true to read all rows of its tables, which is refused if several consumers would get them
      */
     public Accepted acceptGap(String source, boolean resync) {
         return requests.call(
                 "POST", path(source) + (resync ? "/resync" : "/accept-gap"), Json.EMPTY_OBJECT, false, Accepted.class);
+    }
+
+    /** Resumes a source after a gap and reads all rows of its tables, even if several consumers get them. */
+    public Accepted resyncShared(String source) {
+        return requests.call(
+                "POST",
+                path(source) + "/resync",
+                Json.write(Map.of("accept", List.of("shared_backfill"))),
+                false,
+                Accepted.class);
     }
 
     /**

@@ -46,7 +46,8 @@ public final class CaptureSettings {
                     "accept_decoding_bugs",
                     ValueType.flag(),
                     "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop"
-                            + " sending them, when a publication or a table is altered beside an open transaction.")
+                            + " sending them, when a publication or a table is altered beside an open transaction."
+                            + " It also accepts partitioned tables on Postgres 14, which can overlook a partition that is attached.")
             .byDefault(false)
             .safe();
 

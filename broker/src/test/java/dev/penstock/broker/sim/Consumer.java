@@ -202,8 +202,7 @@ final class Consumer {
             callNode(process -> process.backfills().start(all), (process, started) -> {}, 5_000);
         } else {
             callNode(
-                    process ->
-                            process.backfills().startAll(SimulatedSource.NAME, List.of("t." + table), Long.MAX_VALUE),
+                    process -> process.backfills().startAll(SimulatedSource.NAME, List.of("t." + table)),
                     (process, started) -> {},
                     5_000);
         }

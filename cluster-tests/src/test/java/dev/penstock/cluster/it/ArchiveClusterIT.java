@@ -118,7 +118,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
 
         restore(1);
         awaitAlerts(alerts -> alerts.contains("source_stopped"));
-        penstock("sources", "resync", "main", "--yes");
+        penstock("sources", "resync", "main", "--yes", "--accept", "shared_backfill");
         awaitBackfills(2);
         items.change(1);
         awaitArchived("plain");

@@ -125,7 +125,7 @@ class BackupClusterIT extends OnBackedUpCluster {
         assertThat(read(nodes().get(0), end).firstDifference(old)).isEmpty();
         assertThat(client().json("/v1/streams/main/events?offset=" + (cluster.logEnd() - 1)))
                 .contains("\"action\":\"gap\"");
-        penstock("sources", "resync", "main", "--yes");
+        penstock("sources", "resync", "main", "--yes", "--accept", "shared_backfill");
         cluster.crash(0);
         cluster.startStopped();
         awaitMoreEvents();

@@ -83,7 +83,7 @@ class RestoreClusterIT extends OnBackedUpCluster {
         client = client();
         awaitAlerts(alerts -> alerts.contains("slot_advanced") && alerts.contains("sink_gap"));
         client.sources().takeSlot(STREAM);
-        client.sources().acceptGap(STREAM, true);
+        client.sources().resyncShared(STREAM);
         client.sources().backfillShared(STREAM, "public.stock", null, 100_000);
 
         awaitEverybodyHas(

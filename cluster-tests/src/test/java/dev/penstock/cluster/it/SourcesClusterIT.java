@@ -183,7 +183,7 @@ class SourcesClusterIT {
         assertThat(sources.show(crm).code()).isEqualTo("ok");
 
         // then an operator accepts the gap, and all rows are read again
-        Sources.Accepted accepted = sources.acceptGap(cluster.stream(), true);
+        Sources.Accepted accepted = sources.resyncShared(cluster.stream());
         assertThat(accepted.epoch()).isEqualTo(2);
         assertThat(accepted.slotCreated()).isTrue();
         assertThat(accepted.tables()).contains("public.kept");

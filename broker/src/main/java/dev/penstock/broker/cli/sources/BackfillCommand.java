@@ -1,6 +1,5 @@
 package dev.penstock.broker.cli.sources;
 
-import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -137,11 +136,9 @@ public final class BackfillCommand extends ParentCommand {
                 throw new CommandFailed(
                         ExitCode.USAGE, "--paced needs the group whose pace the backfill follows", "add --group NAME");
             }
-            if (!accepted.stream().allMatch(Risk.SHARED_BACKFILL.word()::equals)) {
-                throw new CommandFailed(ExitCode.USAGE, "expected shared_backfill for --accept", "");
-            }
+            boolean shared = BackfillNotice.isShared(accepted);
             String name = source();
-            List<Backfill> started = start(name);
+            List<Backfill> started = start(name, shared);
             if (!waits) {
                 print(session, started);
                 session.err().println("next: penstock backfill ls");
@@ -152,13 +149,13 @@ public final class BackfillCommand extends ParentCommand {
             return ended.stream().allMatch(one -> one.state().equals("done")) ? ExitCode.OK : ExitCode.BACKFILL_FAILED;
         }
 
-        private List<Backfill> start(String source) {
+        private List<Backfill> start(String source, boolean shared) {
             if (group != null) {
                 return paced
                         ? client().backfillPaced(source, group, table, where, rate)
                         : client().backfillForGroup(source, group, table, where, rate);
             }
-            return !accepted.isEmpty() || BackfillNotice.isConfirmed(session, consent, source, table)
+            return shared || BackfillNotice.isConfirmed(session, consent, source, table)
                     ? client().backfillShared(source, table, where, rate)
                     : client().backfillAll(source, table, where, rate);
         }

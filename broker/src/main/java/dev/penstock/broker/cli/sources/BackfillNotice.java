@@ -1,6 +1,9 @@
 package dev.penstock.broker.cli.sources;
 
+import dev.penstock.base.ports.Risk;
+import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
+import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.client.BackfillPreview;
 import dev.penstock.client.PenstockException;
@@ -15,6 +18,14 @@ final class BackfillNotice {
     private static final int MAX_NAMED_TABLES = 3;
 
     private BackfillNotice() {}
+
+    /** Reads the option {@code --accept}, which has only one risk here. */
+    static boolean isShared(List<String> accepted) {
+        if (!accepted.stream().allMatch(Risk.SHARED_BACKFILL.word()::equals)) {
+            throw new CommandFailed(ExitCode.USAGE, "expected shared_backfill for --accept", "");
+        }
+        return !accepted.isEmpty();
+    }
 
     /** Returns true if a person has seen the recipients and agreed. Fails if the person does not agree. */
     static boolean isConfirmed(Session session, ConfirmOption consent, String source, String table) {

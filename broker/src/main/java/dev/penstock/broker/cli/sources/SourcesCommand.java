@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Manages sources. */
 @Command(
@@ -94,7 +95,7 @@ public final class SourcesCommand extends ParentCommand {
                     source,
                     "changes of source '" + source + "' may be lost",
                     "; penstock sources resync reads all rows again");
-            accept(session, source, false);
+            show(session, source, session.client().sources().acceptGap(source, false));
         }
     }
 
@@ -106,19 +107,27 @@ public final class SourcesCommand extends ParentCommand {
             footer = {"", "Example: penstock sources resync main --yes"})
     static final class Resync extends ClientCommand.OfSource implements Runnable {
 
+        @Option(
+                names = "--accept",
+                paramLabel = "RISK",
+                split = ",",
+                description = "shared_backfill: all consumers get the rows of the tables that they select.")
+        private List<String> accepted = List.of();
+
         @Mixin
         private final ConfirmOption consent = new ConfirmOption();
 
         @Override
         public void run() {
+            boolean shared = BackfillNotice.isShared(accepted);
             consent.require(
                     source, "all rows of all tables of source '" + source + "' would be read and become events", "");
-            accept(session, source, true);
+            Sources sources = session.client().sources();
+            show(session, source, shared ? sources.resyncShared(source) : sources.acceptGap(source, true));
         }
     }
 
-    private static void accept(Session session, String source, boolean resync) {
-        Sources.Accepted accepted = session.client().sources().acceptGap(source, resync);
+    private static void show(Session session, String source, Sources.Accepted accepted) {
         if (session.isJson()) {
             session.out().println(accepted.toJson());
             return;

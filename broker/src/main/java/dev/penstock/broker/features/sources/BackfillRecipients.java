@@ -12,6 +12,7 @@ import dev.penstock.expressions.EventShape;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableFilter;
@@ -37,13 +38,17 @@ public record BackfillRecipients(
 
     /** Throws {@link Refused} if they are several, because a request that names nobody is seldom meant for all of them. */
     public void requireOne(List<Risk> accepted) {
+        requireOne(accepted, "Name the one that needs them in 'group' (--group NAME)");
+    }
+
+    public void requireOne(List<Risk> accepted, String alternative) {
         List<String> all = Stream.concat(webhooks.stream(), groups.stream()).toList();
         if (all.size() > 1 && !accepted.contains(Risk.SHARED_BACKFILL)) {
             throw Refused.of(List.of(new Hazard(
                     Risk.SHARED_BACKFILL,
                     "each of these would get the existing rows: " + String.join(", ", all),
                     "",
-                    "Name the one that needs them in 'group' (--group NAME)",
+                    alternative,
                     List.of())));
         }
     }
@@ -57,6 +62,22 @@ public record BackfillRecipients(
                 .sorted(Comparator.comparing(GroupState::name))
                 .toList();
         return of(view, all);
+    }
+
+    /** Returns those that take existing rows of any table, because a stopped source cannot tell which tables it will have. */
+    public static BackfillRecipients ofAnyTable(MachineView view, int streamId) {
+        List<GroupState> all = view.groups().stream()
+                .filter(group -> group.streamId() == streamId && takesRows(group.config()))
+                .sorted(Comparator.comparing(GroupState::name))
+                .toList();
+        return of(view, all);
+    }
+
+    private static boolean takesRows(GroupConfig config) {
+        List<String> actions = config.filter().actions();
+        return config.queue().isEmpty()
+                && GroupEnd.of(config).isEmpty()
+                && (actions.isEmpty() || actions.contains(Action.READ.word()));
     }
 
     static BackfillRecipients of(MachineView view, List<GroupState> recipients) {

@@ -128,7 +128,6 @@ public final class BackfillService {
                 ? queue(
                         source,
                         List.copyOf(fresh),
-                        Long.MAX_VALUE,
                         (index, ids) -> list(source).stream()
                                 .filter(one -> ids.contains(one.id()))
                                 .map(one -> new Started(index, one, false))
@@ -243,22 +242,19 @@ public final class BackfillService {
      * Starts backfills of whole tables: each row comes into the stream after this call. Cancels and restarts a running
      * backfill, which has passed some rows already.
      *
-     * @param sinceWallMillis a backfill of all rows that was started since then is returned; {@link Long#MAX_VALUE} =
-     *     none
      * @return numbers of the backfills
      */
-    public CompletableFuture<List<Long>> startAll(String source, List<String> tables, long sinceWallMillis) {
-        return queue(source, tables, sinceWallMillis, (index, ids) -> ids);
+    public CompletableFuture<List<Long>> startAll(String source, List<String> tables) {
+        return queue(source, tables, (index, ids) -> ids);
     }
 
     /** @param result takes the log index and the numbers of the backfills */
-    private <T> CompletableFuture<T> queue(
-            String source, List<String> tables, long sinceWallMillis, BiFunction<Long, List<Long>, T> result) {
+    private <T> CompletableFuture<T> queue(String source, List<String> tables, BiFunction<Long, List<Long>, T> result) {
         return ofTables(
                 source,
                 tables,
                 known -> commands.execute(
-                        new BackfillCommand.BackfillTables(known.streamId(), tables, sinceWallMillis),
+                        new BackfillCommand.BackfillTables(known.streamId(), tables, Long.MAX_VALUE),
                         (index, reply) -> result.apply(
                                 index,
                                 CommandExecutor.expect(Reply.BackfillsStarted.class, reply)

@@ -92,6 +92,8 @@ final class SequinSchemas {
             @Nullable Long xid,
             List<String> unchanged,
             int deliveryCount,
+
+            @Doc("It is never present, because an event on which the filter fails becomes a dead letter.")
             Optional<String> filterError) {}
 
     static final class MessageOrTransformed implements Codec<JsonNode> {

@@ -8,7 +8,9 @@ import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.status.ClusterReport;
+import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.Doc;
@@ -55,6 +57,10 @@ final class SourceApi {
 
             @Doc("The numbers of the backfills that a resync has started.")
             Optional<List<Long>> backfills) {}
+
+    record ResyncRequest(
+            @Doc("With `shared_backfill`, several consumers may get the rows.")
+            Optional<List<Risk>> accept) {}
 
     private final AppliedState state;
     private final ClusterReport cluster;
@@ -107,11 +113,13 @@ final class SourceApi {
                         .named("resyncSource", """
                                 Accept a gap, and copy all rows of all tables into the stream again. A backfill that is running starts \
                                 again. If more than 1,000 would run, the gap is accepted, no backfill starts, and the response is 409 \
-                                `BACKFILL_EXISTS`: start those of the tables that matter.""")
-                        .ignoringBody()
+                                `BACKFILL_EXISTS`: start those of the tables that matter. If several consumers take existing rows, \
+                                the request must accept `shared_backfill`.""")
+                        .body(ResyncRequest.class)
                         .returns(200, Gap.class, "The source continues.")
-                        .fails(ErrorCode.BACKFILL_EXISTS)
-                        .handle(call -> resync(call.parameters().source()))
+                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.RISK_NOT_ACCEPTED)
+                        .handle(call -> resync(
+                                call.parameters().source(), call.body().accept().orElse(List.of())))
                         .onLeader(Repeat.NEVER)
                         .waiting(FOR_DATABASE));
     }
@@ -171,11 +179,18 @@ final class SourceApi {
         return known;
     }
 
-    private CompletableFuture<Reply<Gap>> resync(String source) {
+    private CompletableFuture<Reply<Gap>> resync(String source, List<Risk> accepted) {
+        try (MachineView view = state.openView()) {
+            view.source(source)
+                    .ifPresent(
+                            known -> BackfillRecipients.ofAnyTable(view, known.streamId())
+                                    .requireOne(
+                                            accepted,
+                                            "If only some need them, run `penstock sources accept-gap`, and then `penstock backfill start` with --group NAME"));
+        }
         return accept(source)
-                .thenCompose(gap -> backfills
-                        .startAll(source, gap.tables(), Long.MAX_VALUE)
-                        .thenApply(ids -> reply(gap, Optional.of(ids))));
+                .thenCompose(
+                        gap -> backfills.startAll(source, gap.tables()).thenApply(ids -> reply(gap, Optional.of(ids))));
     }
 
     private CompletableFuture<AcceptedGap> accept(String source) {

@@ -6,14 +6,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +90,21 @@ class BackfillRecipientsApiTest extends OnTestNode {
         assertThat(refusal.at("/risks/0/risk").asText()).isEqualTo("shared_backfill");
         assertThat(refusal.get("detail").asText()).contains("items-hook, all, by-value", "--group");
         assertThat(backfills()).isEmpty();
+    }
+
+    @Test
+    void shouldRefuseAResyncForAllOfThemBeforeTheGapIsAccepted() throws IOException {
+        JsonNode refusal = post(400, "/v1/sources/main/resync", "");
+
+        assertThat(refusal.at("/risks/0/risk").asText()).isEqualTo("shared_backfill");
+        assertThat(refusal.get("detail").asText())
+                .contains("items-hook, log-hook, all, by-value, log", "accept-gap")
+                .doesNotContain("inserts", "jobs");
+
+        node.gap = Optional.of(
+                CompletableFuture.completedFuture(new AcceptedGap(2, new Lsn(1), true, List.of("public.items"))));
+        post(200, "/v1/sources/main/resync", "{'accept':['shared_backfill']}");
+        assertThat(backfills()).hasSize(1);
     }
 
     @Test

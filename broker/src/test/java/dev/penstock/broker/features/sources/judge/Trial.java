@@ -142,7 +142,7 @@ final class Trial implements AutoCloseable {
             case RESYNC -> {
                 synchronized (LEADER) {
                     awaitSource("stopped");
-                    api.post(source + "/resync", "{}");
+                    api.post(source + "/resync", "{\"accept\":[\"shared_backfill\"]}");
                 }
             }
         }
