@@ -13,9 +13,9 @@ RUN apt-get update \
  && apt-get install -y --no-install-recommends curl \
  && rm -rf /var/lib/apt/lists/* \
  && useradd --system --uid 10001 --home-dir /var/lib/penstock --shell /usr/sbin/nologin penstock \
- && mkdir -p /etc/penstock /var/lib/penstock \
- && chown penstock:penstock /etc/penstock /var/lib/penstock \
- && chmod 700 /etc/penstock /var/lib/penstock
+ && mkdir -p /etc/penstock /var/lib/penstock /var/lib/penstock-host \
+ && chown penstock:penstock /etc/penstock /var/lib/penstock /var/lib/penstock-host \
+ && chmod 700 /etc/penstock /var/lib/penstock /var/lib/penstock-host
 
 ADD target/penstock-$VERSION-linux-$TARGETARCH-jre.tar.gz /opt/
 RUN ln -s penstock-$VERSION /opt/penstock \

@@ -81,8 +81,8 @@ securityContext:
 {{ include "penstock.container" . }}
 env:
   - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-  {{- /* A directory of its own in the volume, which only the node can read. */}}
-  {{- $defaults := dict "PENSTOCK_NODE__DATA_DIR" "/var/lib/penstock/data" }}
+  {{- /* A directory of its own in the volume, which only the node can read. No pod starts without its volume, so none needs a marker. */}}
+  {{- $defaults := dict "PENSTOCK_NODE__DATA_DIR" "/var/lib/penstock/data" "PENSTOCK_NODE__MARKER_DIR" "/var/lib/penstock" }}
   {{- range $name, $value := merge (include "penstock.texts" .Values.env | fromJson) $defaults }}
   - {name: {{ quote $name }}, value: {{ quote $value }}}
   {{- end }}

@@ -2,6 +2,7 @@ package dev.penstock.base.config;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Identity of the node, and its directories.
@@ -34,7 +35,8 @@ public record IdentitySettings(
                 key = "marker_dir",
                 doc =
                         "If `data_dir` is on another volume than this directory, the node notes that here, in `ID.volume`. It then refuses to start"
-                                + " on an empty directory while that volume is not mounted. The systemd unit sets it.",
+                                + " on an empty directory while that volume is not mounted. If it cannot write here, it takes"
+                                + " `/var/lib/penstock-host`, which the image has. The systemd unit and the chart set it.",
                 fallback = ".",
                 change = ConfigKey.Change.RESTART)
         Path markerDir,
@@ -56,6 +58,11 @@ public record IdentitySettings(
 
     public Path volumeFile() {
         return markerDir.resolve(id + ".volume");
+    }
+
+    /** Returns {@link #volumeFile}, and the file for a node that cannot write that one. */
+    public List<Path> volumeFiles() {
+        return List.of(volumeFile(), Path.of("/var/lib/penstock-host", id + ".volume"));
     }
 
     public static boolean belongsToANode(Path dataDir) {

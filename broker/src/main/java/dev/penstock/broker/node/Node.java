@@ -167,10 +167,13 @@ public final class Node implements AutoCloseable {
     }
 
     private void openParts(boolean join) throws StartRefused {
-        VolumeRecord volume =
-                new VolumeRecord(config.node().volumeFile(), config.node().dataDir(), Mounts.read());
+        VolumeRecord volume = VolumeRecord.inFirstOf(
+                config.node().volumeFiles(), config.node().dataDir(), Mounts.read());
         if (!join) {
             volume.requireMounted();
+            if (!config.node().join() && NodeSettings.peers(config).size() == 1) {
+                volume.requireRecordable();
+            }
         }
         checkSourceBeforeFirstStart(join);
         DataDirectory directory =

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +19,42 @@ import org.slf4j.LoggerFactory;
 public record VolumeRecord(Path file, Path dataDir, Mounts mounts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeRecord.class);
+
+    /**
+     * Returns the record in the first of these files that exists, or else in the first that can be created. A container's configuration may
+     * be read-only, but its own file system outlasts a restart.
+     */
+    public static VolumeRecord inFirstOf(List<Path> files, Path dataDir, Mounts mounts) {
+        Path file = Stream.concat(
+                        files.stream().filter(Files::exists), files.stream().filter(VolumeRecord::canCreate))
+                .findFirst()
+                .orElse(files.getFirst());
+        return new VolumeRecord(file, dataDir, mounts);
+    }
+
+    private static boolean canCreate(Path file) {
+        Path directory = file.getParent();
+        return directory != null && Files.isDirectory(directory) && Files.isWritable(directory);
+    }
+
+    /** Refuses the first start of a node that has no others to ask, if it could not tell that start from one without its volume. */
+    public void requireRecordable() throws StartRefused {
+        if (isOnVolume() && !Files.exists(file) && !canCreate(file) && !DataDirectory.hasData(dataDir)) {
+            throw new StartRefused(
+                    Reason.UNWRITABLE,
+                    "The data directory " + dataDir + " is empty, and this single node cannot tell a first start from a"
+                            + " missing volume, because it cannot write " + file
+                            + ". If it has had data, mount that volume."
+                            + " Otherwise set node.marker_dir to a directory outside the volume that can be written, or to "
+                            + dataDir + " if the node is never started without its volume.");
+        }
+    }
+
+    private boolean isOnVolume() {
+        return mounts.of(dataDir)
+                .flatMap(data -> mounts.of(file).filter(own -> !own.mountPoint().equals(data.mountPoint())))
+                .isPresent();
+    }
 
     /** Refuses a directory without data that is not where the last start has found it. Changes nothing. */
     public void requireMounted() throws StartRefused {
@@ -42,11 +79,8 @@ public record VolumeRecord(Path file, Path dataDir, Mounts mounts) {
         if (now.isEmpty() || read().equals(linesFor(now.get()))) {
             return;
         }
-        boolean isOnVolume = mounts.of(file)
-                .filter(own -> !own.mountPoint().equals(now.get().mountPoint()))
-                .isPresent();
         try {
-            if (isOnVolume || Files.exists(file)) {
+            if (isOnVolume() || Files.exists(file)) {
                 files.replace(file, String.join("\n", linesFor(now.get())).getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {

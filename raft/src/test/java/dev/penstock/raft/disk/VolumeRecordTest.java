@@ -49,6 +49,32 @@ class VolumeRecordTest {
     }
 
     @Test
+    void shouldNoteTheVolumeInTheNextFileIfTheFirstCannotBeCreated() {
+        List<Path> files = List.of(file.resolveSibling("missing/n1.volume"), file);
+        write(VolumeRecord.inFirstOf(files, data, new Mounts(List.of(SYSTEM, mount("/penstock", data)))));
+
+        Mounts late = new Mounts(List.of(SYSTEM, mount("/mnt/disk/penstock", data)));
+
+        assertThatThrownBy(VolumeRecord.inFirstOf(files, data, late)::requireMounted)
+                .hasMessageContainingAll("is not mounted", file.toString());
+    }
+
+    @Test
+    void shouldRefuseOnlyAFirstStartOnAVolumeThatCannotBeNoted() throws Exception {
+        Mounts mounts = new Mounts(List.of(SYSTEM, mount("/", data)));
+        Path unwritable = file.resolveSibling("missing/n1.volume");
+
+        assertThatThrownBy(new VolumeRecord(unwritable, data, mounts)::requireRecordable)
+                .hasMessageContaining("node.marker_dir");
+
+        new VolumeRecord(file, data, mounts).requireRecordable();
+        new VolumeRecord(data.resolve("n1.volume"), data, mounts).requireRecordable();
+        new VolumeRecord(unwritable, data, new Mounts(List.of(SYSTEM))).requireRecordable();
+        Files.createFile(Files.createDirectories(data).resolve("identity"));
+        new VolumeRecord(unwritable, data, mounts).requireRecordable();
+    }
+
+    @Test
     void shouldSeeThroughTheBindMountThatSystemdPutsOnTheDirectory() {
         write(with(SYSTEM, mount("/", data), mount("/", data)));
 
