@@ -84,7 +84,9 @@ public final class DevDatabase {
         if (exists("select 1 from pg_publication where pubname = '" + name + "'")) {
             return false;
         }
+        boolean sendsGenerated = exists("select 1 where current_setting('server_version_num')::int >= 180000");
         execute("create publication " + name + (publishesAll ? " for all tables" : "")
+                + (sendsGenerated ? " with (publish_generated_columns = stored)" : "")
                 + (isKept ? "" : "; comment on publication " + name + " is '" + SCRATCH + "'"));
         return true;
     }

@@ -26,9 +26,9 @@ record PublicationSql(String name, Selection selection) {
               when t.relreplident <> 'f' and i.indrelid is null
                 then 'Postgres would refuse its updates; give it a primary key or REPLICA IDENTITY FULL'
               when current_setting('server_version_num')::int >= 180000 and exists (
-                  select from pg_attribute a where a.attrelid = t.oid and a.attgenerated <> '' and not a.attisdropped
+                  select from pg_attribute a where a.attrelid = t.oid and a.attgenerated::text <> all (sent.kinds) and not a.attisdropped
                     and (t.relreplident = 'f' or a.attnum = any (i.indkey)))
-                then 'Postgres would refuse its updates, because its replica identity has a generated column'
+                then 'Postgres would refuse its updates, because its replica identity has a generated column that is not sent'
               when hidden.names is not null and current_setting('server_version_num')::int < 150000
                 then 'it has excluded_columns, which need Postgres 15'
               when hidden.names is not null and (t.relreplident = 'f' or exists (
@@ -53,7 +53,7 @@ record PublicationSql(String name, Selection selection) {
 
     /**
      * Lists the tables that are wanted or published. The column {@code wrong} says that a table must be taken out, put in or both, and
-     * {@code columns} is the list with which it is published. Postgres 14 has no {@code prattrs}.
+     * {@code columns} is the list with which it is published. Postgres 14 has no {@code prattrs}, and {@code pubgencols} came with 18.
      */
     String tables() {
         return """
@@ -66,12 +66,13 @@ record PublicationSql(String name, Selection selection) {
                 join pg_publication p on p.pubname = '%s' and not p.puballtables
                 left join pg_publication_rel r on r.prpubid = p.oid and r.prrelid = c.oid
                 cross join lateral (select %s as names) hidden
+                cross join lateral (select array['', coalesce(to_jsonb(p) ->> 'pubgencols', '')] as kinds) sent
                 cross join lateral (
                   select '(' || string_agg(quote_ident(attname), ', ' order by attnum) || ')' as names,
                     jsonb_agg(attnum order by attnum) as numbers
                   from pg_attribute
-                  where hidden.names is not null and attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''
-                    and attname <> all (hidden.names)) list
+                  where hidden.names is not null and attrelid = c.oid and attnum > 0 and not attisdropped
+                    and attgenerated::text = any (sent.kinds) and attname <> all (hidden.names)) list
                 cross join lateral (select coalesce((%s),
                   case when r.oid is null and not pg_has_role(c.relowner, 'usage') then 'the role does not own it' end) as problem) why
                 where (c.relkind = 'r' or c.relkind = 'p' and p.pubviaroot) and c.relpersistence <> 't'

@@ -131,6 +131,19 @@ public final class SourceTableReader implements AutoCloseable {
                 primaryKey.stream().filter(table.publishedColumns()::contains).toList());
     }
 
+    /** Returns the generated columns of a table that its events lack. */
+    public List<String> unsentGenerated(TableName name) throws SourceFault {
+        try {
+            return shapes.named(name)
+                    .table(name)
+                    .map(table ->
+                            table.columns(one -> one.generated() && one.presence() != TableShape.Presence.PUBLISHED))
+                    .orElse(List.of());
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up the columns of a table");
+        }
+    }
+
     /** Returns the definitions of a table's constraints, or none if the role may not use its schema. */
     public List<String> constraints(TableName table) throws SourceFault {
         try (PreparedStatement statement = connection.prepareStatement(CONSTRAINTS)) {

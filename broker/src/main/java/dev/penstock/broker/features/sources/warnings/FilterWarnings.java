@@ -67,6 +67,18 @@ public final class FilterWarnings {
                                 + (filter.oldValues().isEmpty() ? "" : "; only an update has changes")));
             }
         }
+        // Another unknown name is refused as the same risk, and may be this one.
+        if (published.known()
+                && !(isPlain && transform.isNone())
+                && warnings.stream()
+                        .flatMap(warning -> warning.hazard().stream())
+                        .noneMatch(hazard -> hazard.risk() == Risk.UNKNOWN_NAMES)) {
+            Selection selection = new Selection(config.filter(), filter, published);
+            new GeneratedWarnings(selection, transform, config.keyColumns(), expressions.values())
+                    .all()
+                    .limit(MAX_WARNINGS)
+                    .forEach(warnings::add);
+        }
         UnloggedWarnings.of(new TableFilter(config.filter().tables()), published.facts())
                 .forEach(warnings::add);
         if (namesSeveralTables(config) && ConsumerKind.ofConfig(config).can(Ability.LEASE)) {

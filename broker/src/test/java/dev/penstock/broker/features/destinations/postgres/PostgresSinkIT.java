@@ -273,6 +273,21 @@ class PostgresSinkIT {
     }
 
     @Test
+    void shouldRefuseACopyWhoseColumnWouldStayEmptyBecauseItIsGeneratedAtTheSource() throws Exception {
+        String table = "create table doubled (id int primary key, twice int generated always as (2 * id) stored)";
+        cluster.postgres().execute(table);
+        // A list leaves the column out, whatever the publication does with generated ones.
+        publish("doubled (id)");
+        query("reports", "create table doubled (id int primary key, twice int); select 1");
+        ObjectNode sink = sink("doubled", url("reports"), "'filter':{'tables':['public.doubled']}");
+
+        assertThat(post("/v1/sinks", sink, 400)).contains("unknown_names", "twice of public.doubled");
+
+        query("reports", "drop table doubled; " + table + "; select 1");
+        post("/v1/sinks", sink, 201);
+    }
+
+    @Test
     void shouldRefuseCascadesThatTheSinkCannotCount() throws Exception {
         String tables = """
                 create table makers (id int primary key);

@@ -8,6 +8,7 @@ import dev.penstock.expressions.formats.Format;
 import dev.penstock.expressions.formats.MessageShape;
 import dev.penstock.expressions.transforms.ColumnRules;
 import dev.penstock.expressions.transforms.Transform;
+import dev.penstock.expressions.transforms.Transforms;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.PublicationFacts;
@@ -116,6 +117,27 @@ class FilterWarningsTest {
             """)
     void shouldWarnOnce(String tables, String actions, String where, String expected) {
         assertThat(warnings(tables, actions, where)).singleElement().asString().contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            has(record.initial) or record.id > 1 | {}                                                   | true
+            ``                                   | {"include":{"public.users":["id","initial"]}}        | true
+            ``                                   | {"rename":{"public.users":{"initial":"letter"}}}     | true
+            ``                                   | {"body":"[record.id, record.initial]"}               | true
+            ``                                   | {"exclude":{"public.users":["initial"]}}             | false
+            record.id > 1                        | {}                                                   | false
+            """)
+    void shouldRefuseOnlyAReaderThatNamesAGeneratedColumnWhichIsNotSent(String where, String json, boolean isRefused) {
+        EventFilter filter = new EventFilter(List.of("public.users"), List.of("insert"), where);
+        GroupConfig config = new GroupConfig.Builder().filter(filter).build();
+
+        List<Warning> warnings =
+                FilterWarnings.of(config, GroupFilter.compile(filter), Transforms.of(json), Map.of(), PUBLISHED);
+
+        assertThat(warnings.stream().flatMap(warning -> warning.hazard().stream()))
+                .hasSize(isRefused ? 1 : 0)
+                .allSatisfy(hazard -> assertThat(hazard.toString()).contains("generated column of public.users"));
     }
 
     @ParameterizedTest

@@ -63,6 +63,7 @@ final class TableTrial {
     private final List<String> stricter = new ArrayList<>();
     private final List<String> withPolicies = new ArrayList<>();
     private final List<String> cascading = new ArrayList<>();
+    private final List<String> uncomputed = new ArrayList<>();
     private List<String> merged = List.of();
     private boolean hasTriedAll;
     private boolean maySkipTriggers = true;
@@ -120,6 +121,13 @@ final class TableTrial {
                     "ALTER ROLE " + TableName.quoted(settings.server().user()) + " BYPASSRLS",
                     "",
                     List.of()));
+        }
+        if (!uncomputed.isEmpty()) {
+            all.add(Hazard.of(
+                    Risk.UNKNOWN_NAMES,
+                    "Postgres does not publish the generated columns that the copy has as plain ones, so these would stay empty: "
+                            + Warnings.listed(uncomputed),
+                    "Make them generated at the destination too, or drop them there"));
         }
         if (!merged.isEmpty()) {
             all.add(Hazard.of(
@@ -221,6 +229,11 @@ final class TableTrial {
         if (!key.isEmpty() && !hasIndex) {
             CopyChanges.requireIndex(table, key);
         }
+        source.untransformed().unsentGenerated(route.from).stream()
+                .filter(name ->
+                        table.columns().containsKey(name) && !names(model).contains(name))
+                .filter(name -> !table.column(name).generated())
+                .forEach(name -> uncomputed.add(name + " of " + route.to.text()));
         compareConstraints(route, model, key);
     }
 

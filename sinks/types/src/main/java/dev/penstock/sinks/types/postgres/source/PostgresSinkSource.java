@@ -157,6 +157,16 @@ public final class PostgresSinkSource implements Source {
         }
     }
 
+    @Override
+    public List<String> unsentGenerated(TableName table) throws NotWritten {
+        try {
+            Optional<SourceTableReader> open = connect();
+            return open.isEmpty() ? List.of() : open.get().unsentGenerated(table);
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
     private static NotWritten unreadable(TableName table, String cause) {
         return new NotWritten(Outcome.invalid("the event lacks large values that the destination needs, and"
                 + " they cannot be read from " + table.text() + ": " + cause));

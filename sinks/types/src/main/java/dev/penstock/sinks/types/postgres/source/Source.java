@@ -100,6 +100,11 @@ public interface Source {
         return List.of();
     }
 
+    /** Returns the generated columns of a table that its events lack, if the source is untransformed. */
+    default List<String> unsentGenerated(TableName table) throws NotWritten {
+        return List.of();
+    }
+
     /** Closes the connection, if there is one. A later call opens another. */
     void disconnect();
 }
