@@ -1937,6 +1937,43 @@ paths:
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/streams/{stream}/clock:
+    get:
+      operationId: getClock
+      tags:
+      - streams
+      summary: Get the present time by the clock that gives the events of a stream their commit times.
+      description: |-
+        Count back from
+        it for a position such as 15 minutes ago.
+      security:
+      - bearer:
+        - read
+      parameters:
+      - name: stream
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
+        required: true
+      responses:
+        "200":
+          description: The time.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StreamClock"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/filters/test:
     post:
       operationId: testFilter
@@ -15116,6 +15153,15 @@ components:
       - events
       - bytes
       - retention
+    StreamClock:
+      type: object
+      properties:
+        time:
+          type: string
+          format: date-time
+          description: "By the clock of the source's database, or by that of the leader if there is no such source."
+      required:
+      - time
     StreamDigest:
       type: object
       description: The digest is equal on all nodes that have the same `end_offset`.

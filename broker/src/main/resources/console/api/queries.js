@@ -38,6 +38,9 @@ export const tables = (source) => get(['sources', source, 'tables']);
 /** @type {(source: string) => Api.Query<{backfills: Api.Backfill[]}>} */
 export const backfills = (source) => get(['sources', source, 'backfills']);
 
+/** @type {(stream: string) => Api.Query<{time: string}>} */
+export const clock = (stream) => get(['streams', stream, 'clock']);
+
 /** @type {() => Api.Query<{streams: Api.Stream[]}>} */
 export const streams = () => get(['streams']);
 

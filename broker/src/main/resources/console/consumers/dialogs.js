@@ -1,10 +1,11 @@
 // The dialogs that change a group.
 import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
+import * as queries from '../api/queries.js';
 import {useTables} from '../events/parts.js';
 import {can, seekText} from '../logic/consumers.js';
 import {offset, sentence} from '../logic/format.js';
-import {positionForms, positionOf} from '../logic/position.js';
+import {isAge, positionForms, positionOf} from '../logic/position.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {actionForm} from '../ui/action.js';
 import {Choice, Field, fieldRow, Select} from '../ui/form.js';
@@ -17,9 +18,12 @@ import {TransformFields, TransformTrial} from './transform.js';
 
 /** The button works only once the preview of that very position is shown. @type {Component<{group: Api.Group}>} */
 export const Seek = component(({group}) => {
-    const [{kind, typed, ending, openedAt}, set] = useForm({kind: 'position', typed: '15m', ending: 'keep', openedAt: Date.now()});
+    const [{kind, typed, ending}, set] = useForm({kind: 'position', typed: '15m', ending: 'keep'});
     const noEnd = ending === 'remove';
-    const to = kind === 'position' ? positionOf(typed, preferences.get().utc, openedAt) : /** @type {Api.Start} */ (kind);
+    const needsClock = kind === 'position' && isAge(typed);
+    const clock = useQuery(needsClock && queries.clock(group.stream));
+    const position = needsClock && !clock.data ? undefined : positionOf(typed, preferences.get().utc, Date.parse(clock.data?.time ?? ''));
+    const to = kind === 'position' ? position : /** @type {Api.Start} */ (kind);
     const settled = useSettled(to);
     const isSettled = JSON.stringify(settled) === JSON.stringify(to);
     const preview = useQuery(isSettled && to && actions.seek(group.name, to, {dryRun: true, noEnd}));
@@ -39,6 +43,7 @@ export const Seek = component(({group}) => {
     group.until && Select({label: 'End', value: ending, onChange: (value) => set({ending: value}), options: [
         ['keep', `Before offset ${offset(group.until)}`], ['remove', 'No end'],
     ]}),
+    needsClock && !clock.data && loaded(clock, () => null),
     to && loaded(preview, (seek) => notice(skips || seek.warnings ? 'warn' : 'info', h('strong', seekText(seek)),
         seek.warnings?.map((warning) => h('p', sentence(warning))),
         h('p', 'Receipts of messages in flight become invalid. Dead letters stay.'))));

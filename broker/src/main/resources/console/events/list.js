@@ -1,13 +1,14 @@
 // The events of a stream: the newest ones live, and older ones by offset, time or LSN.
 import {useLayoutEffect, useMemo, useRef} from 'preact/hooks';
-import {useForm} from '../api/hooks.js';
+import {useForm, useQuery} from '../api/hooks.js';
+import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
 import {ACTIONS} from '../logic/events.js';
 import {count, counted} from '../logic/format.js';
 import {wantsMore} from '../logic/listing.js';
-import {positionForms, positionOf} from '../logic/position.js';
+import {isAge, positionForms, positionOf} from '../logic/position.js';
 import {commandLine, words} from '../logic/shell.js';
-import {go} from '../shell/router.js';
+import {amend, go} from '../shell/router.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
 import {Field, fieldRow, form, Select} from '../ui/form.js';
@@ -35,8 +36,22 @@ function searchOf(stream, {tables, actions, where, from, since, until}) {
         : {stream, filter, start: {at: until}, keep: 'newest', live: until === undefined};
 }
 
-/** An age or a local time becomes a time in UTC, so that the address means the same later and elsewhere. @param {string} typed */
-const lasting = (typed) => Object.values(positionOf(typed, preferences.get().utc, Date.now()) ?? {})[0];
+/**
+ * An age or a local time becomes a time in UTC, so that the address means the same later and elsewhere.
+ * @param {string} typed @param {number} nowMillis
+ */
+const lasting = (typed, nowMillis = Date.now()) => Object.values(positionOf(typed, preferences.get().utc, nowMillis) ?? {})[0];
+
+/** Replaces the age in the address by a time. @type {Component<{age: string, stream: string}>} */
+const FromAge = component(({age, stream}) => {
+    const clock = useQuery(queries.clock(stream));
+    useLayoutEffect(() => {
+        if (clock.data) {
+            amend({from: lasting(age, Date.parse(clock.data.time))});
+        }
+    }, [clock.data]);
+    return loaded(clock, () => null);
+});
 
 /** @type {Component<{route: Route, stream: string, choice: Child}>} */
 const Filters = component(({route, stream, choice}) => {
@@ -49,7 +64,7 @@ const Filters = component(({route, stream, choice}) => {
         const invalid = from !== '' && !lasting(from);
         set({...change, invalid});
         if (!invalid) {
-            go(href(['events'], {stream: route.query.stream, tables, actions, where, from: lasting(from)}));
+            go(href(['events'], {stream: route.query.stream, tables, actions, where, from: isAge(from) ? from : lasting(from)}));
         }
     }
     return form(() => apply({}), h('div.filters', fieldRow(choice,
@@ -107,5 +122,6 @@ const Events = component(({route, stream}) => {
 /** @type {Page} */
 export const page = ({route}) => [
     PageHead({title: 'Events', lead: 'Every committed change, newest first. Looking at an event takes it from no group.'}),
-    WithStream({route, view: (stream, choice) => [Filters({route, stream, choice}), Events({route, stream})]}),
+    WithStream({route, view: (stream, choice) => [Filters({route, stream, choice}),
+        route.query.from && isAge(route.query.from) ? FromAge({age: route.query.from, stream}) : Events({route, stream})]}),
 ];

@@ -6,6 +6,11 @@ const UNIT_MILLIS = {s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000};
 /** A date, a time up to its milliseconds, its microseconds, and a zone. */
 const TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)((?<=\.\d{3})\d{1,3})? ?(Z|UTC|[+-]\d\d(?::?\d\d)?)?)?$/;
 
+const AGE = /^-?(\d{1,5}) ?([smhd])(?:in)?(?: ago)?$/;
+
+/** An age is counted back from the clock of Postgres, which gives the commit times. @param {string} typed */
+export const isAge = (typed) => AGE.test(typed.trim());
+
 /** @param {boolean} utc */
 export const positionForms = (utc) => 'Enter an offset (4711), an LSN (0/16B3748), a time (2026-11-21 10:00) or an age (15m). '
     + `A time without a zone is in ${utc ? 'UTC' : Intl.DateTimeFormat().resolvedOptions().timeZone}.`;
@@ -24,7 +29,7 @@ export function positionOf(typed, utc, nowMillis) {
     if (/^[\da-f]{1,8}\/[\da-f]{1,8}$/i.test(text)) {
         return {lsn: text.toUpperCase()};
     }
-    const [, amount, unit = ''] = /^-?(\d{1,5}) ?([smhd])(?:in)?(?: ago)?$/.exec(text) ?? [];
+    const [, amount, unit = ''] = AGE.exec(text) ?? [];
     if (amount) {
         return {time: new Date(nowMillis - Number(amount) * (UNIT_MILLIS[unit] ?? 0)).toISOString()};
     }

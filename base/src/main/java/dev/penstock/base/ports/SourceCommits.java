@@ -1,6 +1,7 @@
 package dev.penstock.base.ports;
 
 import dev.penstock.storage.model.Lsn;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,6 +21,9 @@ public interface SourceCommits {
      * @param withMigrations whether the position must also be after the events of migrations that no row has announced
      */
     CompletableFuture<End> end(String source, boolean withMigrations);
+
+    /** Returns the time by the clock of the source's database, which gives the commit times. It fails like {@link #end}. */
+    CompletableFuture<Instant> now(String source);
 
     /** Returns why the log lacks transactions before this position, or nothing if it has them all. Any key may see the text. */
     Optional<String> whyBehind(String source, Lsn end);

@@ -1,6 +1,8 @@
 package dev.penstock.base.ports;
 
 import dev.penstock.storage.model.Lsn;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -9,6 +11,7 @@ public final class InMemoryCommits implements SourceCommits {
 
     public volatile boolean removed;
     public volatile End end = new End(new Lsn(Long.MAX_VALUE), false);
+    public volatile Clock clock = Clock.systemUTC();
     public volatile Lsn stored = new Lsn(Long.MAX_VALUE);
 
     @Override
@@ -19,6 +22,11 @@ public final class InMemoryCommits implements SourceCommits {
     @Override
     public CompletableFuture<End> end(String source, boolean withMigrations) {
         return CompletableFuture.completedFuture(end);
+    }
+
+    @Override
+    public CompletableFuture<Instant> now(String source) {
+        return CompletableFuture.completedFuture(clock.instant());
     }
 
     @Override

@@ -326,14 +326,16 @@ public class ClientCommandsTest extends OnFakeApi {
     }
 
     @Test
-    void shouldSeekBackInTime() {
+    void shouldSeekBackInTimeByTheClockOfPostgres() {
+        api.responses("GET /v1/groups/workers", "{\"name\":\"workers\",\"stream\":\"crm\"}");
+        api.responses("GET /v1/streams/crm/clock", "{\"time\":\"2020-01-01T10:00:00Z\"}");
         api.responses("POST /v1/groups/workers/seek", "{\"from\":\"1\",\"to\":\"9\",\"events\":8}");
 
         assertThat(run("groups", "seek", "workers", "--to=-15m", "-o", "json")
                         .out()
                         .strip())
                 .isEqualTo("{\"from\":\"1\",\"to\":\"9\",\"events\":8}");
-        assertThat(api.asked().get(0)).contains("{\"time\":\"20");
+        assertThat(api.asked().getLast()).contains("{\"time\":\"2020-01-01T09:45:00Z\"}");
         assertThat(run("groups", "seek", "workers", "--to", "yesterday").exitCode())
                 .isEqualTo(2);
         assertThat(run("groups", "seek", "workers", "--to=-x").exitCode()).isEqualTo(2);

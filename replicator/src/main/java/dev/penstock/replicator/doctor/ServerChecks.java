@@ -86,7 +86,7 @@ final class ServerChecks {
                 : Finding.warn(
                         Check.CLOCK,
                         found,
-                        "ages of events, and reads from a time on, are wrong by that",
+                        "ages of events are wrong by that, and a time that you name means the server's",
                         Fix.byHand("have both machines follow a time server (NTP)"));
     }
 

@@ -3,6 +3,7 @@ package dev.penstock.replicator.feed;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TablePattern;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -43,8 +44,11 @@ public interface SourceProbe extends AutoCloseable {
     @Override
     void close();
 
-    /** @param standby true if the server is a standby, which knows only of the commits that it has received */
-    record CommitsEnd(Lsn lsn, boolean standby) {}
+    /**
+     * @param standby true if the server is a standby, which knows only of the commits that it has received
+     * @param time by the server's clock
+     */
+    record CommitsEnd(Lsn lsn, boolean standby, Instant time) {}
 
     /**
      * @param standby in recovery: the primary may have what is missing here

@@ -19,6 +19,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,10 +61,12 @@ final class PgProbe implements SourceProbe {
 
     /** With {@code synchronous_commit = off} only the insert position is after a commit. Any role may see whether WAL is received. */
     private static final String COMMITS_END = """
-            select cast(pg_catalog.pg_current_wal_insert_lsn() as text), cast(pg_catalog.pg_current_wal_flush_lsn() as text)
+            select cast(pg_catalog.pg_current_wal_insert_lsn() as text), cast(pg_catalog.pg_current_wal_flush_lsn() as text),
+              pg_catalog.clock_timestamp()
             where not pg_catalog.pg_is_in_recovery()
             union all
-            select cast(greatest(pg_catalog.pg_last_wal_receive_lsn(), pg_catalog.pg_last_wal_replay_lsn()) as text), null
+            select cast(greatest(pg_catalog.pg_last_wal_receive_lsn(), pg_catalog.pg_last_wal_replay_lsn()) as text), null,
+              pg_catalog.clock_timestamp()
             where pg_catalog.pg_is_in_recovery() and exists (select from pg_catalog.pg_stat_wal_receiver)
             """;
 
@@ -168,12 +172,13 @@ final class PgProbe implements SourceProbe {
             }
             Lsn end = Lsn.parse(row.getString(1));
             String flushed = row.getString(2);
+            Instant now = row.getObject(3, OffsetDateTime.class).toInstant();
             // The walsender reads only flushed WAL, and without a commit the rest can stay unflushed for 15 seconds.
             if (flushed != null && end.isAfter(Lsn.parse(flushed)) && !mark(FLUSH_MARKER)) {
                 // This commit needs no privilege, but it is flushed only after wal_writer_delay.
                 statement.execute("select pg_catalog.pg_current_xact_id()");
             }
-            return new CommitsEnd(end, flushed == null);
+            return new CommitsEnd(end, flushed == null, now);
         } catch (SQLException e) {
             close();
             throw SqlFaults.of(e, settings, "looking up the end of the WAL");

@@ -16,6 +16,7 @@ import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TablePattern;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -199,7 +200,7 @@ final class FakeWalsender {
 
         @Override
         public CommitsEnd commitsEnd() {
-            return new CommitsEnd(new Lsn(wal.end()), standby);
+            return new CommitsEnd(new Lsn(wal.end()), standby, Instant.EPOCH);
         }
 
         @Override

@@ -15,6 +15,7 @@ import dev.penstock.client.PenstockException;
 import dev.penstock.client.StartAt;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,8 +100,9 @@ final class FillCommands {
             Fills.Fill begun = fills.begin(
                     name,
                     origin(),
-                    StartPositionOption.parse(position.or(null).orElse("earliest"), session),
-                    until.position(session).orElseGet(StartAt::latest));
+                    StartPositionOption.parse(
+                            position.or(null).orElse("earliest"), session.err(), InstantSource.system()),
+                    until.position(session, InstantSource.system()).orElseGet(StartAt::latest));
             Fills.Fill fill = returnsAtOnce ? begun : await(fills, begun);
             if (session.isJson()) {
                 session.out().println(fill);

@@ -21,6 +21,7 @@ import dev.penstock.storage.model.TableName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
@@ -85,7 +86,7 @@ final class StoredArchiveCommands {
         }
 
         final StartPosition position(String text) {
-            StartAt at = StartPositionOption.parse(text, err());
+            StartAt at = StartPositionOption.parse(text, err(), InstantSource.system());
             try {
                 return StartPositions.parse(
                         at instanceof StartAt.Named named ? named.value() : text.strip(), "the position");

@@ -1,14 +1,21 @@
 package dev.penstock.broker.cli.common;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.base.text.TimeText;
 import dev.penstock.client.StartAt;
 import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.zone.ZoneRulesException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -62,11 +69,27 @@ public final class StartPositionOption {
         return after != null;
     }
 
-    public static StartAt parse(String typed, Session session) {
-        return parse(typed, session.err());
+    /** @param stream is asked only for a relative time */
+    public static StartAt parse(String typed, Session session, Supplier<String> stream) {
+        return parse(typed, session.err(), clockOf(session, stream));
     }
 
-    public static StartAt parse(String typed, PrintWriter err) {
+    /** Commit times are those of Postgres, whose clock may differ from that of this machine. */
+    public static InstantSource clockOf(Session session, Supplier<String> stream) {
+        return () -> {
+            String name = URLEncoder.encode(stream.get(), StandardCharsets.UTF_8);
+            try {
+                return Instant.parse(new ObjectMapper()
+                        .readTree(session.client().json("/v1/streams/" + name + "/clock"))
+                        .path("time")
+                        .asText());
+            } catch (JsonProcessingException e) {
+                throw new CommandFailed(ExitCode.FAILURE, "the node did not tell the time: " + e.getMessage(), "");
+            }
+        };
+    }
+
+    public static StartAt parse(String typed, PrintWriter err, InstantSource clock) {
         // psql prints a space before each value.
         String text = typed.strip();
         if (text.equals("earliest")) {
@@ -82,7 +105,7 @@ public final class StartPositionOption {
         if (lsn.matches()) {
             return StartAt.lsn(Objects.requireNonNullElse(lsn.group(1), text));
         }
-        return StartAt.time(time(text, FORMS, err));
+        return StartAt.time(time(text, FORMS, err, clock));
     }
 
     /**
@@ -91,9 +114,15 @@ public final class StartPositionOption {
      * @param forms valid forms of the argument, for the error message
      */
     public static Instant time(String text, String forms, PrintWriter err) {
+        return time(text, forms, err, InstantSource.system());
+    }
+
+    /** @param clock from which a relative time is counted back */
+    public static Instant time(String text, String forms, PrintWriter err, InstantSource clock) {
         try {
             if (text.startsWith("-")) {
-                return Instant.now().minus(DurationOption.parse(text.substring(1)));
+                Duration ago = DurationOption.parse(text.substring(1));
+                return clock.instant().minus(ago);
             }
             ZoneId zone = ZoneId.systemDefault();
             Instant time = TimeText.parse(text, zone);

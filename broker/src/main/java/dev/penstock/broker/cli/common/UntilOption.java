@@ -2,7 +2,9 @@ package dev.penstock.broker.cli.common;
 
 import dev.penstock.client.EventSearch;
 import dev.penstock.client.StartAt;
+import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -20,12 +22,16 @@ public final class UntilOption {
         return until != null;
     }
 
-    public Optional<StartAt> position(Session session) {
-        return Optional.ofNullable(until).map(text -> StartPositionOption.parse(text, session));
+    public Optional<StartAt> position(Session session, Supplier<String> stream) {
+        return position(session, StartPositionOption.clockOf(session, stream));
+    }
+
+    public Optional<StartAt> position(Session session, InstantSource clock) {
+        return Optional.ofNullable(until).map(text -> StartPositionOption.parse(text, session.err(), clock));
     }
 
     /** Returns the offset of the end, which the cluster tells only when the stream has all earlier changes. */
-    public Optional<StartAt> offset(EventSearch search, Session session) {
-        return position(session).map(search::end).map(StartAt::at);
+    public Optional<StartAt> offset(EventSearch search, Session session, Supplier<String> stream) {
+        return position(session, stream).map(search::end).map(StartAt::at);
     }
 }

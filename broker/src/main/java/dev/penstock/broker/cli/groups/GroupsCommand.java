@@ -118,7 +118,9 @@ public final class GroupsCommand extends ParentCommand {
         private GroupSpec spec() {
             GroupSpec spec = newGroup.of(group, session).with(transform.with(settings, Transform::none));
             spec = ordering.applyTo(spec);
-            spec = until.position(session).map(spec::until).orElse(spec);
+            spec = until.position(session, () -> newGroup.stream(session))
+                    .map(spec::until)
+                    .orElse(spec);
             spec = pulse ? spec.forPulse() : spec;
             for (Map.Entry<String, String> column : keyColumns.entrySet()) {
                 spec = spec.inOrderOf(column.getKey(), List.of(column.getValue().split(",")));

@@ -3,6 +3,7 @@ package dev.penstock.broker.cli.groups;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.broker.cli.streams.EventOptions;
+import dev.penstock.broker.cli.streams.TailCommand;
 import dev.penstock.client.GroupSpec;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -35,13 +36,19 @@ public final class NewGroupOptions {
             description = "Only events for which this filter is true. To test it first: penstock filters test.")
     private @Nullable String where;
 
+    /** Among several streams only the node knows the default, so a relative time needs the option. */
+    String stream(Session session) {
+        return stream.isEmpty() ? TailCommand.onlyOne(session.client().streams(), "--stream") : stream;
+    }
+
     public GroupSpec of(String name, Session session) {
         return of(name, session, "latest");
     }
 
     public GroupSpec of(String name, Session session, String defaultStart) {
         GroupSpec group = GroupSpec.named(name)
-                .from(StartPositionOption.parse(position.or(start).orElse(defaultStart), session));
+                .from(StartPositionOption.parse(
+                        position.or(start).orElse(defaultStart), session, () -> stream(session)));
         group = events.narrow(stream.isEmpty() ? group : group.on(stream));
         return where == null ? group : group.matching(where);
     }

@@ -51,10 +51,14 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
     @Mixin
     private final ConfirmOption consent = new ConfirmOption();
 
+    private String stream() {
+        return session.client().group(group).stream();
+    }
+
     @Override
     public void run() {
         StartAt position = start.or(to)
-                .map(text -> StartPositionOption.parse(text, session))
+                .map(text -> StartPositionOption.parse(text, session, this::stream))
                 .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "expected --at POSITION or --after OFFSET", ""));
         if (noEnd && until.isGiven()) {
             throw new CommandFailed(ExitCode.USAGE, "--until and --no-end exclude each other", "");
@@ -62,7 +66,7 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
         Seek moved = Seek.to(position);
         Seek seek = noEnd
                 ? moved.withoutEnd()
-                : until.position(session).map(moved::until).orElse(moved);
+                : until.position(session, this::stream).map(moved::until).orElse(moved);
         PenstockClient client = session.client();
         if (!dryRun && consent.willAsk()) {
             GroupInfo before = client.group(group);

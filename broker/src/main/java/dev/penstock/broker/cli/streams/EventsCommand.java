@@ -88,7 +88,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
         checkOptions();
         transform = transformOptions.over(Transform.none());
         EventSearch search = options.search(session).transformedBy(transform);
-        end = until.offset(search, session);
+        end = until.offset(search, session, this::stream);
         if (id != null) {
             session.out().println(search.event(id));
             return;
@@ -126,6 +126,10 @@ public final class EventsCommand extends ClientCommand implements Runnable {
         }
     }
 
+    private String stream() {
+        return options.stream(session.client());
+    }
+
     private void checkOptions() {
         if (Stream.of(offset, time, lsn).filter(Objects::nonNull).count() > 1) {
             throw new CommandFailed(ExitCode.USAGE, "expected only one of --at, --after, --time and --lsn", "");
@@ -151,11 +155,14 @@ public final class EventsCommand extends ClientCommand implements Runnable {
                 .withPreview(session.isJson() || transform.isShaped() ? 0 : PREVIEW_BYTES);
         query = end.map(query::endingBefore).orElse(query);
         if (from != null) {
-            StartAt start = StartPositionOption.parse(from, session);
+            StartAt start = StartPositionOption.parse(from, session, this::stream);
             query = query.startingAt(start instanceof StartAt.Word ? new StartAt.Named("at", from) : start);
         } else if (time != null) {
-            query = query.startingAt(
-                    StartAt.time(StartPositionOption.time(time, "--time 2026-11-21T10:00:00Z or -15m", session.err())));
+            query = query.startingAt(StartAt.time(StartPositionOption.time(
+                    time,
+                    "--time 2026-11-21T10:00:00Z or -15m",
+                    session.err(),
+                    StartPositionOption.clockOf(session, this::stream))));
         } else if (lsn != null) {
             query = query.startingAt(StartAt.lsn(lsn));
         }

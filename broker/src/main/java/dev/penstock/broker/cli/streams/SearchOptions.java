@@ -36,7 +36,11 @@ public final class SearchOptions {
 
     public EventSearch search(Session session) {
         PenstockClient client = session.client();
-        return client.search(stream.isEmpty() ? TailCommand.onlyOne(client.streams(), "--stream") : stream);
+        return client.search(stream(client));
+    }
+
+    String stream(PenstockClient client) {
+        return stream.isEmpty() ? TailCommand.onlyOne(client.streams(), "--stream") : stream;
     }
 
     /** Shows now and then how far a long search has come. */

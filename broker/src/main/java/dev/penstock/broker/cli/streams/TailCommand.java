@@ -88,7 +88,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
                     "expected --at or --after with --until",
                     "--at earliest begins with the oldest event");
         }
-        Optional<StartAt> end = until.offset(client.search(stream), session);
+        Optional<StartAt> end = until.offset(client.search(stream), session, () -> stream);
         session.cli().endWithOutput().run();
         if (end.isPresent()) {
             printRange(client, end.get());
@@ -111,7 +111,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
                 .filteredBy(events.tables(), events.actions(), where)
                 .endingBefore(end);
         String from = position.or(alias).orElseThrow();
-        StartAt next = StartPositionOption.parse(from, session) instanceof StartAt.Named named
+        StartAt next = StartPositionOption.parse(from, session, () -> stream) instanceof StartAt.Named named
                 ? named
                 : new StartAt.Named("at", from);
         if (!showsAll()) {
@@ -221,7 +221,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
         if (from.equals("earliest")) {
             return client.stream(stream).earliest();
         }
-        StartAt.Named start = (StartAt.Named) StartPositionOption.parse(from, session);
+        StartAt.Named start = (StartAt.Named) StartPositionOption.parse(from, session, () -> stream);
         if (!start.what().equals("offset")) {
             EventSearch.Page first = client.search(stream)
                     .list(EventQuery.OLDEST.startingAt(start).withPreview(256), 1);

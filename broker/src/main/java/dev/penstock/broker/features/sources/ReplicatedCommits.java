@@ -4,9 +4,11 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.SourceCommits;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.SourceProbe.CommitsEnd;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.storage.model.Lsn;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,15 @@ public record ReplicatedCommits(ClusterSources sources, SourceReaders readers) i
 
     @Override
     public CompletableFuture<End> end(String source, boolean withMigrations) {
+        return ask(source, withMigrations).thenApply(end -> new End(end.lsn(), end.standby()));
+    }
+
+    @Override
+    public CompletableFuture<Instant> now(String source) {
+        return ask(source, false).thenApply(CommitsEnd::time);
+    }
+
+    private CompletableFuture<CommitsEnd> ask(String source, boolean withMigrations) {
         Replicator replicator = readers.replicator(source)
                 .filter(one -> one.status().state() == SourceStatus.State.STREAMING)
                 .orElse(null);
@@ -34,7 +45,6 @@ public record ReplicatedCommits(ClusterSources sources, SourceReaders readers) i
                 withMigrations ? replicator.refreshTables() : CompletableFuture.completedFuture(null);
         return marked.thenCompose(done -> replicator.commits().end())
                 .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS)
-                .thenApply(end -> new End(end.lsn(), end.standby()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new Refused(
                         ErrorCode.SOURCE_UNAVAILABLE,
                         "the database of source '" + source + "' cannot tell what is committed ("

@@ -182,10 +182,14 @@ class ReplayIT {
                                 "")
                         .body())
                 .contains("may lack changes from before this end", "is paused");
+        assertThat(cluster.send(follower, "GET", "/v1/streams/main/clock", "").body())
+                .contains("needs the clock of Postgres", "is paused");
 
         cluster.client().sources().resume("main");
         cluster.leader();
         assertThat(ids(run("tail --table public.notes --at earliest --until", end)))
+                .containsExactly(0, 1);
+        assertThat(ids(run("tail --table public.notes --until latest --at", "-1h")))
                 .containsExactly(0, 1);
     }
 }

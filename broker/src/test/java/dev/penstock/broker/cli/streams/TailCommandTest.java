@@ -15,6 +15,8 @@ import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.Retention;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +110,17 @@ class TailCommandTest extends OnFakeApi {
             assertThat(date.err()).contains("'2001-02-03' is taken in this machine's zone " + ZoneId.systemDefault());
             assertThat(offsets(tail(node, "--at -9000d --limit 1"))).containsExactly(0);
             assertThat(offsets(tail(node, "--at 0/1 --limit 1"))).containsExactly(0);
+        }
+    }
+
+    @Test
+    void shouldCountARelativeTimeBackFromTheClockOfPostgres() throws IOException {
+        try (TestNode node = nodeWithTwoTables()) {
+            node.readsStored = true;
+            node.log.viewed = Optional.of(node.stored);
+            node.commits.clock = Clock.fixed(Instant.parse("2001-02-03T00:00:00Z"), ZoneId.of("UTC"));
+
+            assertThat(offsets(tail(node, "--at -1s --until 2"))).containsExactly(0, 1);
         }
     }
 
