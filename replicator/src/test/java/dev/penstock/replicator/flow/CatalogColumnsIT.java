@@ -33,6 +33,27 @@ class CatalogColumnsIT extends PostgresTestBase {
     }
 
     @Test
+    void shouldFindAColumnInDeletesOnlyIfEveryPartitionSendsIt() throws SQLException {
+        source.sql(
+                "create table p(id int primary key, note text) partition by hash (id)",
+                "create table p0 partition of p for values with (modulus 2, remainder 0)",
+                "create table p1 partition of p for values with (modulus 2, remainder 1)",
+                "alter table p replica identity full",
+                "alter table p0 replica identity full",
+                "alter publication " + source.config().publication() + " set (publish_via_partition_root = true)",
+                "alter publication " + source.config().publication() + " add table p");
+        assertThat(CatalogTables.named(source.config(), "x", "p").getFirst().columns())
+                .extracting(CatalogTable.Column::presence)
+                .containsExactly(Presence.ALL_EVENTS, Presence.NOT_IN_DELETES);
+
+        source.sql("alter table p1 replica identity full");
+
+        assertThat(CatalogTables.named(source.config(), "x", "p").getFirst().columns())
+                .extracting(CatalogTable.Column::presence)
+                .containsOnly(Presence.ALL_EVENTS);
+    }
+
+    @Test
     void shouldListThePublishedColumnsWhileTheTableIsLocked() throws SQLException {
         try (Connection migration = source.connect();
                 Statement statement = migration.createStatement()) {

@@ -12,19 +12,29 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Writes events as Prisma Pulse's client reads them. Pure. */
 final class PrismaRows {
 
     private PrismaRows() {}
 
+    /** What becomes of an event. */
+    sealed interface Outcome {}
+
+    @SuppressWarnings("ArrayRecordComponent") // Nothing compares messages.
+    record Message(byte[] bytes) implements Outcome {}
+
+    record Unselected() implements Outcome {}
+
+    /** The event lacks what would decide the filter. It may be a row that the filter is meant to hide. */
+    record Undecided() implements Outcome {}
+
     /**
-     * Empty if the filter does not select the event. Throws {@link Pieces.TooLarge} if the message exceeds {@code maxBytes}.
+     * Throws {@link Pieces.TooLarge} if the message exceeds {@code maxBytes}.
      *
      * @param afterGap whether changes before this one may be missing. The client would fail on a message for the gap itself.
      */
-    static Optional<byte[]> event(RenderedEvent event, PulseFilter filter, boolean afterGap, long maxBytes) {
+    static Outcome event(RenderedEvent event, PulseFilter filter, boolean afterGap, long maxBytes) {
         Map<String, JsonSlice> parts = JsonSlice.of(event.json()).members();
         if (parts.containsKey("error")) {
             // The protocol has no message for it, and the client has no dead letters, so its connection ends.
@@ -33,11 +43,12 @@ final class PrismaRows {
         }
         Map<String, JsonSlice> row =
                 parts.getOrDefault("record", JsonSlice.NULL).members();
-        if (!filter.selects(event.action(), row)) {
-            return Optional.empty();
+        Truth selected = filter.test(event.action(), row);
+        if (selected != Truth.TRUE) {
+            return selected == Truth.UNDECIDED ? new Undecided() : new Unselected();
         }
         ModelTable table = filter.table();
-        return Optional.of(Pieces.joined(Json.pieces(maxBytes, out -> {
+        return new Message(Pieces.joined(Json.pieces(maxBytes, out -> {
             out.writeStartObject();
             out.writeStringField("action", PulseFilter.kind(event.action()));
             out.writeStringField("id", event.ulid());

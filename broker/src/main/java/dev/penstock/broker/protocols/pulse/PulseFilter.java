@@ -68,11 +68,10 @@ final class PulseFilter {
     }
 
     /** @param row the values of the event by column */
-    boolean selects(Action action, Map<String, JsonSlice> row) {
-        return conditions.containsKey(action)
-                && conditions
-                        .getOrDefault(action, Optional.empty())
-                        .map(condition -> condition.test(new StoredRow(row)).selects())
-                        .orElse(true);
+    Truth test(Action action, Map<String, JsonSlice> row) {
+        return conditions
+                .getOrDefault(action, Optional.empty())
+                .map(condition -> condition.test(new StoredRow(row)))
+                .orElse(Truth.of(conditions.containsKey(action)));
     }
 }

@@ -32,12 +32,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One client's way along the log: reads events, and keeps the cursor of a named stream. It begins where the log ended at the
  * handshake, or at the cursor. While there is no leader it goes on reading; the cursor follows later. Thread-safe.
  */
 final class PulseStream implements Response.Feed, Response.Listener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PulseStream.class);
 
     /** Another connection of the same name, or a seek, took the cursor. */
     static final int REPLACED = 4409;
@@ -87,6 +91,11 @@ final class PulseStream implements Response.Feed, Response.Listener {
 
     /** Whether changes may be missing since the last event that was sent. */
     private volatile boolean afterGap;
+
+    /** Whether the filter could not decide on an event since the last one that was sent. */
+    private volatile boolean withholds;
+
+    private volatile long nextWarningNanos = System.nanoTime();
 
     /** Until this node has applied this generation, the group may still have the filter of an earlier client. */
     private volatile long openedGeneration;
@@ -286,11 +295,16 @@ final class PulseStream implements Response.Feed, Response.Listener {
         List<CursorTracker.Sent> sent = new ArrayList<>();
         for (RenderedEvent event : page.events()) {
             afterGap |= event.action() == Action.GAP;
-            message(event).ifPresent(piece -> {
-                pieces.add(piece);
-                sent.add(new CursorTracker.Sent(event.offset(), event.id()));
-                afterGap = false;
-            });
+            switch (outcome(event)) {
+                case PrismaRows.Message message -> {
+                    pieces.add(message.bytes());
+                    sent.add(new CursorTracker.Sent(event.offset(), event.id()));
+                    afterGap = false;
+                    withholds = false;
+                }
+                case PrismaRows.Undecided _ -> withhold(event, sent);
+                case PrismaRows.Unselected _ -> {}
+            }
         }
         if (cursor.isPresent() && !cursor.get().sent(sent, page.next(), generation(group))) {
             return new Taken(List.of(), false);
@@ -299,15 +313,38 @@ final class PulseStream implements Response.Feed, Response.Listener {
         return new Taken(pieces, pieces.isEmpty() && page.atEnd());
     }
 
+    /**
+     * The next message tells the client. The first such event before it counts as unacknowledged, so that the cursor stays there until that
+     * message is acknowledged, and another connection decides on it again.
+     */
+    private void withhold(RenderedEvent event, List<CursorTracker.Sent> unacknowledged) {
+        if (!withholds) {
+            unacknowledged.add(new CursorTracker.Sent(event.offset(), event.id()));
+        }
+        withholds = true;
+        afterGap = true;
+        long now = System.nanoTime();
+        if (now - nextWarningNanos >= 0) {
+            nextWarningNanos = now + TimeUnit.MINUTES.toNanos(1);
+            LOG.warn(
+                    "offset {} is withheld from {}, because its where cannot be decided on that event",
+                    event.offset(),
+                    client());
+        }
+    }
+
+    private String client() {
+        return "a client of Prisma Pulse" + (cursor.isEmpty() ? "" : " with the stream " + subscription.name());
+    }
+
     /** A message that is too large ends the connection, because the client has no dead letters and must not miss it. */
-    private Optional<byte[]> message(RenderedEvent event) {
+    private PrismaRows.Outcome outcome(RenderedEvent event) {
         try {
             return PrismaRows.event(event, Objects.requireNonNull(filter), afterGap, ports.maxMessageBytes());
         } catch (Pieces.TooLarge large) {
             ports.counters().hit(HttpCounters.Limit.PULSE_MESSAGE);
             throw new IllegalStateException(
-                    "cannot send offset " + event.offset() + " to a client of Prisma Pulse"
-                            + (cursor.isEmpty() ? "" : " with the stream " + subscription.name()) + ": "
+                    "cannot send offset " + event.offset() + " to " + client() + ": "
                             + large.getMessage()
                             + ", an eighth of the heap; omit the large field, or give the node a larger heap",
                     large);

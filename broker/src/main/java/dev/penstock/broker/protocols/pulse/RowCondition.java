@@ -82,7 +82,7 @@ final class RowCondition {
             throw HttpFailure.invalid(
                     "the filter for 'delete' needs " + column.shown() + ", but Postgres sends only the"
                             + " key of a deleted row. Run this in Postgres: ALTER TABLE " + SqlText.table(table.name())
-                            + " REPLICA IDENTITY FULL;");
+                            + " REPLICA IDENTITY FULL; If it has partitions, use `penstock sources replica-identity`, which alters them too");
         }
         return column;
     }

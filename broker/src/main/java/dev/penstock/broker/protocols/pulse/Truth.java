@@ -28,9 +28,4 @@ enum Truth {
         }
         return this == TRUE ? other : NULL;
     }
-
-    /** An undecided event is delivered, because the client can ignore it but cannot notice that it is missing. */
-    boolean selects() {
-        return this == TRUE || this == UNDECIDED;
-    }
 }

@@ -18,20 +18,22 @@ class PrismaRowsTest {
 
     private static Optional<String> written(Action action, String record, String changes) {
         String json = "{\"record\":" + record + ",\"changes\":" + changes + ",\"metadata\":{\"key\":{\"id\":1}}}";
-        return PrismaRows.event(
-                        new RenderedEvent(
-                                7,
-                                new UUID(0, 7),
-                                json.getBytes(StandardCharsets.UTF_8),
-                                action,
-                                "public",
-                                "items",
-                                new Lsn(1),
-                                0),
-                        Subscriptions.filter(""),
-                        false,
-                        Long.MAX_VALUE)
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        PrismaRows.Outcome outcome = PrismaRows.event(
+                new RenderedEvent(
+                        7,
+                        new UUID(0, 7),
+                        json.getBytes(StandardCharsets.UTF_8),
+                        action,
+                        "public",
+                        "items",
+                        new Lsn(1),
+                        0),
+                Subscriptions.filter(""),
+                false,
+                Long.MAX_VALUE);
+        return outcome instanceof PrismaRows.Message message
+                ? Optional.of(new String(message.bytes(), StandardCharsets.UTF_8))
+                : Optional.empty();
     }
 
     @ParameterizedTest

@@ -20,9 +20,11 @@ class PulseFilterTest {
 
     private static boolean selects(String where) {
         return Subscriptions.filter("{\"create\":" + where + "}")
-                .selects(
-                        Action.INSERT,
-                        JsonSlice.of(ROW.getBytes(StandardCharsets.UTF_8)).members());
+                        .test(
+                                Action.INSERT,
+                                JsonSlice.of(ROW.getBytes(StandardCharsets.UTF_8))
+                                        .members())
+                == Truth.TRUE;
     }
 
     @ParameterizedTest

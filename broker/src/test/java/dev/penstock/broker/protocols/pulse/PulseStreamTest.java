@@ -36,6 +36,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The WebSockets of Prisma Pulse's client, spoken by that of the JDK. */
 class PulseStreamTest extends OnTestNode {
@@ -377,6 +379,56 @@ class PulseStreamTest extends OnTestNode {
 
         assertThat(client.next().path("afterGap").asBoolean()).isTrue();
         assertThat(client.next().has("afterGap")).isFalse();
+    }
+
+    private static final String OF_ANN = "{\"create\":{\"fullName\":\"Ann\"}}";
+
+    private void insertOfAnn(int id) {
+        node.groups.events.insert(ITEMS, "{\"id\":" + id + ",\"full_name\":\"Ann\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "named"})
+    void shouldWithholdWhatTheFilterCannotDecideAndMarkTheNextEvent(String name) throws Exception {
+        Received client = new Received();
+        connect(client, name, OF_ANN);
+
+        node.groups.events.insert(
+                ITEMS,
+                IntStream.range(10, 1_110).mapToObj(id -> "{\"id\":" + id + "}").toArray(String[]::new));
+        insertOfAnn(1);
+        node.groups.events.insert(ITEMS, "{\"id\":2,\"full_name\":null}");
+        insertOfAnn(3);
+
+        JsonNode marked = client.next();
+        assertThat(marked.at("/created/id").asInt()).isOne();
+        assertThat(marked.path("afterGap").asBoolean()).isTrue();
+        JsonNode later = client.next();
+        assertThat(later.at("/created/id").asInt()).isEqualTo(3);
+        assertThat(later.has("afterGap")).isFalse();
+    }
+
+    @Test
+    void shouldKeepTheCursorAtAnUndecidedEventUntilTheMarkIsAcknowledged() throws Exception {
+        Received first = new Received();
+        WebSocket socket = connect(first, "told", OF_ANN);
+        insertOfAnn(1);
+        insert(2, 2);
+        insertOfAnn(3);
+        String before = first.next().path("id").asText();
+        assertThat(first.next().at("/created/id").asInt()).isEqualTo(3);
+        socket.sendText(ACK.formatted(before), true).join();
+        socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
+
+        Received again = new Received();
+        WebSocket second = connect(again, "told", OF_ANN);
+
+        JsonNode marked = again.next();
+        assertThat(marked.at("/created/id").asInt()).isEqualTo(3);
+        assertThat(marked.path("afterGap").asBoolean()).isTrue();
+        long end = node.groups.state("told").startOffset() + 2;
+        second.sendText(ACK.formatted(marked.path("id").asText()), true).join();
+        await().until(() -> node.groups.state("told").readPosition() == end);
     }
 
     @Test

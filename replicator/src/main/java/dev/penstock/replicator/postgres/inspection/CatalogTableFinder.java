@@ -65,11 +65,11 @@ public final class CatalogTableFinder {
      */
     public static List<CatalogTable> find(PgSettings settings, String schema, String table) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings)) {
-            CatalogView view = new PgTableShapes(admin, settings.publication())
-                    .describe(
-                            Set.copyOf(Queries.list(admin, TABLES, row -> (int) row.getLong(1), table, schema)),
-                            List.of());
-            List<TableShape> first = view.tables().values().stream()
+            PgTableShapes shapes = new PgTableShapes(admin, settings.publication());
+            CatalogView named = shapes.describe(
+                    Set.copyOf(Queries.list(admin, TABLES, row -> (int) row.getLong(1), table, schema)), List.of());
+            CatalogView view = shapes.withPartitions(named);
+            List<TableShape> first = named.tables().values().stream()
                     .sorted(Comparator.comparing(
                                     (TableShape one) -> !one.name().schema().equals("public"))
                             .thenComparing(one -> !one.published())
@@ -103,16 +103,16 @@ public final class CatalogTableFinder {
                 type.name(),
                 type.array(),
                 type.labels(),
-                presence(table, attribute),
+                presence(view.leaves(table), attribute),
                 Collation.valueOf(row.getString(2)),
                 row.getInt(3));
     }
 
     /** Deletes of a partitioned table have what the replica identity of the partition has. */
-    private static Presence presence(TableShape table, TableShape.Attribute attribute) {
+    private static Presence presence(List<TableShape> leaves, TableShape.Attribute attribute) {
         return switch (attribute.presence()) {
             case PUBLISHED ->
-                attribute.column().identity() || table.key().partitioned()
+                leaves.stream().allMatch(leaf -> leaf.identityColumns().contains(attribute.name()))
                         ? Presence.ALL_EVENTS
                         : Presence.NOT_IN_DELETES;
             case GENERATED -> Presence.GENERATED;
