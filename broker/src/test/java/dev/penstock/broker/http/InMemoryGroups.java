@@ -35,20 +35,15 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class InMemoryGroups implements MessageWriter, AutoCloseable {
 
-    public final LocalLog log = new LocalLog();
-    public final Events events = Events.open(log);
+    public final LocalLog log;
+    public final Events events;
 
     /** Shows 1.5 s more than the log. */
     public final MovedClock clock = new MovedClock(Clock.fixed(Instant.ofEpochMilli(2_500), ZoneOffset.UTC));
 
     public final GroupService service;
     private final BatchCache batches = new BatchCache(1 << 20);
-    public final SendService sending = new SendService(
-            this,
-            log,
-            log,
-            new LogArrivals(log, batches, Runnable::run),
-            new RepeatedMessages(log, batches, Runnable::run));
+    public final SendService sending;
 
     /** The failure of every send. */
     public volatile Optional<RuntimeException> sendFailure = Optional.empty();
@@ -69,6 +64,18 @@ public final class InMemoryGroups implements MessageWriter, AutoCloseable {
     }
 
     public InMemoryGroups(int maxInFlight) {
+        this(new LocalLog(), maxInFlight);
+    }
+
+    public InMemoryGroups(LocalLog log, int maxInFlight) {
+        this.log = log;
+        events = Events.open(log);
+        sending = new SendService(
+                this,
+                log,
+                log,
+                new LogArrivals(log, batches, Runnable::run),
+                new RepeatedMessages(log, batches, Runnable::run));
         service = ServedGroups.over(log, clock, maxInFlight);
     }
 

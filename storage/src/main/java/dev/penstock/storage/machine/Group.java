@@ -21,6 +21,7 @@ final class Group {
     boolean paused;
     boolean followsTables;
     boolean ordersMoves;
+    boolean givesUpTruncates;
     long changedWallMillis;
     Losses losses;
     SortedMap<String, String> tags = new TreeMap<>();
@@ -66,6 +67,7 @@ final class Group {
         paused = state.paused();
         followsTables = state.followsTables();
         ordersMoves = state.ordersMoves();
+        givesUpTruncates = state.givesUpTruncates();
         changedWallMillis = state.changedWallMillis();
         losses = state.losses();
         lowWatermark = row.lowWatermark();
@@ -171,7 +173,8 @@ final class Group {
                 redriven,
                 deadLetters,
                 followsTables,
-                ordersMoves);
+                ordersMoves,
+                givesUpTruncates);
         return new GroupTable.Row(state, lowWatermark);
     }
 }

@@ -118,6 +118,7 @@ final class GroupHandler {
         Group group = new Group(new GroupTable.Row(created, start));
         group.losses = group.losses.plus(claim.lost(), entry.wallMillis);
         group.followsTables = counters.supports(Feature.FOLLOWED_TABLES);
+        group.givesUpTruncates = group.ordered() && counters.supports(Feature.GIVEN_UP_TRUNCATES);
         group.updateOrder(counters.featureLevel(), entry.index);
         SortedMap<String, String> kept = SqsAttributes.changed(group.attributes, attributes);
         AttributeTable.change(entry.tx, id, group.attributes, kept);

@@ -20,6 +20,7 @@ package dev.penstock.storage.model;
  * @param deadLetters number of kept dead letters, see {@link DeadLetter}
  * @param followsTables true if it was created at {@link Feature#FOLLOWED_TABLES} or later. An upgrade must not give the others further rows.
  * @param ordersMoves true if it orders by the rules of {@link Feature#ORDERED_MOVES}
+ * @param givesUpTruncates true if it was created as an ordered group at {@link Feature#GIVEN_UP_TRUNCATES} or later. The others retry for ever.
  */
 public record GroupState(
         int id,
@@ -43,7 +44,8 @@ public record GroupState(
         long redriven,
         long deadLetters,
         boolean followsTables,
-        boolean ordersMoves) {
+        boolean ordersMoves,
+        boolean givesUpTruncates) {
 
     public static GroupState created(
             int id,
@@ -75,6 +77,7 @@ public record GroupState(
                 0,
                 0,
                 0,
+                false,
                 false,
                 false);
     }

@@ -29,6 +29,7 @@ public final class GroupTable {
 
     private static final int FOLLOWS_TABLES = 1;
     private static final int ORDERS_MOVES = 2;
+    private static final int GIVES_UP_TRUNCATES = 4;
 
     private GroupTable() {}
 
@@ -113,7 +114,9 @@ public final class GroupTable {
                 .varint(group.exhausted())
                 .varint(group.redriven())
                 .varint(group.deadLetters());
-        int marks = (group.followsTables() ? FOLLOWS_TABLES : 0) | (group.ordersMoves() ? ORDERS_MOVES : 0);
+        int marks = (group.followsTables() ? FOLLOWS_TABLES : 0)
+                | (group.ordersMoves() ? ORDERS_MOVES : 0)
+                | (group.givesUpTruncates() ? GIVES_UP_TRUNCATES : 0);
         return (marks == 0 ? out : out.u8(marks)).toBytes();
     }
 
@@ -141,7 +144,9 @@ public final class GroupTable {
         long exhausted = in.varint();
         long redriven = in.varint();
         long deadLetters = in.varint();
-        int marks = in.remaining() > 0 ? in.bounded("the marks of a group", FOLLOWS_TABLES | ORDERS_MOVES) : 0;
+        int marks = in.remaining() > 0
+                ? in.bounded("the marks of a group", FOLLOWS_TABLES | ORDERS_MOVES | GIVES_UP_TRUNCATES)
+                : 0;
         in.finish();
         GroupState state = new GroupState(
                 groupId,
@@ -165,7 +170,8 @@ public final class GroupTable {
                 redriven,
                 deadLetters,
                 (marks & FOLLOWS_TABLES) != 0,
-                (marks & ORDERS_MOVES) != 0);
+                (marks & ORDERS_MOVES) != 0,
+                (marks & GIVES_UP_TRUNCATES) != 0);
         return new Row(state, lowWatermark);
     }
 

@@ -232,4 +232,19 @@ class MachineTest {
         assertThat(upgraded.group("before").followsTables()).isFalse();
         assertThat(upgraded.group("after").followsTables()).isTrue();
     }
+
+    @Test
+    void shouldLetOnlyTheOrderedGroupsFromAfterTheUpgradeGiveUpTruncates() {
+        MachineFixture upgraded = new MachineFixture();
+        upgraded.apply(new Command.RaiseFeatureLevel(Feature.GIVEN_UP_TRUNCATES.level() - 1));
+        upgraded.create("before", GroupConfig.Ordering.KEY);
+        upgraded.apply(new Command.RaiseFeatureLevel(Feature.GIVEN_UP_TRUNCATES.level()));
+        upgraded.create("after", GroupConfig.Ordering.KEY);
+        upgraded.create("unordered", GroupConfig.Ordering.NONE);
+        upgraded.restart();
+
+        assertThat(upgraded.group("before").givesUpTruncates()).isFalse();
+        assertThat(upgraded.group("after").givesUpTruncates()).isTrue();
+        assertThat(upgraded.group("unordered").givesUpTruncates()).isFalse();
+    }
 }

@@ -90,6 +90,7 @@ class GoldenRowShapesTest {
             Long.MAX_VALUE,
             128,
             false,
+            false,
             false);
 
     private static final TreeMap<String, String> TAGS = new TreeMap<>(Map.of("ä", "", "b", "日本"));

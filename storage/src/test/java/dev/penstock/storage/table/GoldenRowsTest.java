@@ -170,6 +170,7 @@ class GoldenRowsTest {
                                         0,
                                         0,
                                         false,
+                                        false,
                                         false),
                                 4),
                         new GroupTable.Row(
@@ -194,6 +195,7 @@ class GoldenRowsTest {
                                         0,
                                         0,
                                         0,
+                                        false,
                                         false,
                                         false),
                                 0));

@@ -23,7 +23,7 @@ public final class BlockingTruncate {
         GroupConfig config = group.config();
         return action == Action.TRUNCATE
                 && failures >= MAX_FAILURES
-                && config.ordering() == GroupConfig.Ordering.KEY
+                && group.givesUpTruncates()
                 && config.maxDeliveries() == 0
                 && config.filter().actions().isEmpty()
                 && group.blocked() > 0;

@@ -3,14 +3,19 @@ package dev.penstock.broker.features.groups.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.delivery.BlockingTruncate;
 import dev.penstock.broker.engine.events.RowChanges;
 import dev.penstock.broker.engine.tasks.LeaderSteps;
+import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.model.Feature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -173,6 +178,22 @@ class OrderApiTest extends OnTestNode {
     @ValueSource(strings = {"'filter':{'actions':['insert','truncate']}", "'max_deliveries':100"})
     void shouldWaitForATruncateInAGroupThatAsksForThat(String setting) throws IOException {
         call("POST", "", "{'name':'g'," + setting + "}");
+        truncateBetweenInserts();
+
+        assertThat(consumeFailingOn("truncate", 12)).contains("insert3").doesNotContain("insert2");
+        assertThat(consumeFailingOn("", 2)).containsExactly("truncate", "insert2");
+    }
+
+    @Test
+    void shouldWaitForATruncateInAGroupFromBeforeTheUpgrade() throws IOException {
+        closeNode();
+        int level = Feature.GIVEN_UP_TRUNCATES.level();
+        LocalLog log = new LocalLog(new Machine(LocalLog.emptyStore(level - 1)));
+        node = TestNode.start("n1", new InMemoryGroups(log, 1_000));
+        client = node.connect();
+        haveATable();
+        call("POST", "", "{'name':'g','ordering':'key'}");
+        log.submit(List.of(new Command.RaiseFeatureLevel(level))).join();
         truncateBetweenInserts();
 
         assertThat(consumeFailingOn("truncate", 12)).contains("insert3").doesNotContain("insert2");

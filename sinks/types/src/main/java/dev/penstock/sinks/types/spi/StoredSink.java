@@ -56,7 +56,8 @@ public record StoredSink(GroupState group, String stream, Optional<WebhookState>
                 0,
                 0,
                 true,
-                true);
+                true,
+                false);
         return new StoredSink(group, stream, Optional.empty());
     }
 
