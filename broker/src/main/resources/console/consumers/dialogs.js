@@ -22,7 +22,7 @@ export const Seek = component(({group}) => {
     const noEnd = ending === 'remove';
     const needsClock = kind === 'position' && isAge(typed);
     const clock = useQuery(needsClock && queries.clock(group.stream));
-    const position = needsClock && !clock.data ? undefined : positionOf(typed, preferences.get().utc, Date.parse(clock.data?.time ?? ''));
+    const position = isAge(typed) && !clock.data ? undefined : positionOf(typed, preferences.get().utc, Date.parse(clock.data?.time ?? ''));
     const to = kind === 'position' ? position : /** @type {Api.Start} */ (kind);
     const settled = useSettled(to);
     const isSettled = JSON.stringify(settled) === JSON.stringify(to);
