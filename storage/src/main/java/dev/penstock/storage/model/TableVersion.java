@@ -117,6 +117,13 @@ public record TableVersion(
         return columns.stream().filter(column -> column.id() == id).findFirst();
     }
 
+    /** Returns the columns by which the events of a row stay in order. An identity index comes before the key, because a delete has no others. */
+    public List<TableColumn> orderColumns() {
+        List<String> names =
+                replicaIdentity == ReplicaIdentity.INDEX && !identityColumns.isEmpty() ? identityColumns : key;
+        return columns.stream().filter(column -> names.contains(column.name())).toList();
+    }
+
     /** Returns whether each name of a table or a column means the same in another version of this table. */
     public boolean hasSameNames(TableVersion other) {
         return name.equals(other.name)

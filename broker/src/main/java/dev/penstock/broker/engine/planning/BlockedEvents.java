@@ -62,6 +62,8 @@ public final class BlockedEvents {
     /** Subjects whose barrier is blocked until the state has their keys. */
     private final Set<Long> unreportedSubjects = new HashSet<>();
 
+    final MigrationWaits migrations = new MigrationWaits();
+
     private long readPosition;
     private long evaluated;
     /** The log's start, as far as the lines know. */
@@ -129,6 +131,7 @@ public final class BlockedEvents {
     /** Forgets that events from this offset on were passed over, unless a proposed grant says so. None of them may be blocked. */
     public void forgetFrom(long offset) {
         evaluated = Math.max(readPosition, Math.min(evaluated, offset));
+        migrations.forgetFree();
     }
 
     public boolean isEmpty() {

@@ -1,18 +1,14 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
-import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a message of an ordered group is blocked: an earlier one with a key in common is blocked, unsettled,
@@ -27,8 +23,8 @@ final class KeyBlocking {
     private final Set<Long> keysOut = new HashSet<>();
     private final Set<Long> subjectsOut = new HashSet<>();
 
-    /** Its keys are collected only if the round has a further plan. */
-    private @Nullable KeyedPicks last;
+    /** The keys of the last one are collected only if the round has a further plan. */
+    private final List<KeyedPicks> round = new ArrayList<>();
 
     KeyBlocking(MachineView view, GroupState group, BlockedEvents blocked, UnsettledKeys unsettled) {
         this.view = view;
@@ -39,11 +35,12 @@ final class KeyBlocking {
 
     /** Begins a plan. The messages of the one before go to a receive of their own. */
     void begin(KeyedPicks picks) {
-        if (last != null) {
+        if (!round.isEmpty()) {
+            KeyedPicks last = round.getLast();
             last.addKeysTo(keysOut);
             subjectsOut.addAll(last.subjects);
         }
-        last = picks;
+        round.add(picks);
     }
 
     boolean isBlocked(KeyOrder order, long offset, KeyedPicks picks) {
@@ -60,21 +57,26 @@ final class KeyBlocking {
                 || (order.isBarrier() && !redriven && !blocked.reportsSubject(order.subject(), offset));
     }
 
-    /** Subjects are names, so the schema event of a renamed or swapped table also waits for the events under the other names. */
-    boolean waitsForOtherNames(TableVersion version, long offset, KeyedPicks picks) {
-        StreamTables tables = view.tables(group.streamId());
-        Optional<TableVersion> before = tables.previous(version);
-        Stream<TableVersion> replaced = version.replaces().stream()
-                .skip(before.map(was -> was.replaces().size()).orElse(0))
-                .flatMap(id -> tables.history(id).stream());
-        return Stream.concat(before.stream(), replaced)
-                .map(TableVersion::name)
-                .filter(name -> !name.equals(version.name()))
-                .mapToLong(name -> EventOrders.hash(EventSubject.table(name.schema(), name.table(), List.of())))
-                .anyMatch(subject -> picks.subjects.contains(subject)
-                        || subjectsOut.contains(subject)
-                        || unsettled.countOfSubject(subject) > 0
-                        || blocked.holds(new KeyOrder(subject, 0, subject), offset));
+    /** Returns whether the event waits for messages from before a {@link KeyMigration} of its table. */
+    boolean waitsAtMigration(LogBatch batch, int i, KeyOrder order) {
+        TableVersion version = batch.version(i).orElse(null);
+        return version != null
+                && blocked.migrations.holds(version, order, () -> view.tables(group.streamId()), this::isPending);
+    }
+
+    /** Makes candidates of the keys that no longer wait at a migration. */
+    void endMigrationWaits() {
+        blocked.migrations.release(this::isPending, blocked::candidateAgain);
+    }
+
+    /** It ignores the acknowledgements that precede the plan, because applying does not check this wait. */
+    private boolean isPending(KeyMigration migration) {
+        return migration.firstUnsettled(view, group).isPresent()
+                || round.stream()
+                        .flatMap(picks -> picks.events().stream())
+                        .anyMatch(event -> migration.follows(event.order().subject(), event.offset()))
+                || migration.subjects().stream()
+                        .anyMatch(subject -> blocked.holds(new KeyOrder(subject, 0, subject), migration.offset()));
     }
 
     /** True if a receive planned before in this round has the key. */

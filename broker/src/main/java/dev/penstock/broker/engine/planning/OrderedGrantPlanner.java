@@ -1,7 +1,6 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -21,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Plans the grants of an ordered group. Beside its {@link ReadyMessages} it takes events whose keys were blocked, and then
  * new events. An event is granted if no earlier one with a key in common is unsettled or blocked, unless that one
  * precedes it in the same response; else it is blocked, and its keys with it ({@link BlockedEvents}). A barrier is granted
- * alone, once nothing of its subject is unsettled or blocked before it. A delayed event ends the plan: all that follow
+ * alone, once nothing of its subject is unsettled or blocked before it. Events after a {@link KeyMigration} are blocked
+ * in the same way. A delayed event ends the plan: all that follow
  * have to wait longer.
  *
  * <p>Reads the applied state and the log; changes only the blocked events. Apply checks every plan.
@@ -118,6 +118,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         KeyedPicks picks = new KeyedPicks(Math.min(share, room), maxBytes, onePerKey);
         blocking.begin(picks);
         readOn();
+        blocking.endMigrationWaits();
         boolean more = ready.fill(new Filling(picks), retries);
         List<KeyedPicks.Event> events = picks.events();
         List<KeyedPicks.Event> unblocked = events.stream()
@@ -214,7 +215,9 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             LogBatch batch = batchAt(offset);
             int i = (int) (offset - batch.baseOffset());
             KeyOrder order = values.order(orders, batch, i, EventOrders.subjects(batch));
-            if (!blocked.isFirst(order, offset) || blocking.isBlocked(order, offset, picks)) {
+            if (!blocked.isFirst(order, offset)
+                    || blocking.waitsAtMigration(batch, i, order)
+                    || blocking.isBlocked(order, offset, picks)) {
                 return true;
             }
             if (isSupersededInLine(batch, i, line)) {
@@ -327,14 +330,9 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 notBeforeMillis = dueMillis;
                 return;
             }
-            if (batch.columns().action(i) == Action.SCHEMA
-                    && blocking.waitsForOtherNames(batch.version(i).orElseThrow(), offset, picks)) {
-                hasStopped = true;
-                return;
-            }
             KeyOrder order = values.order(orders, batch, i, subjects);
             boolean isLeft = leftToOthers.contains(offset);
-            if (isLeft || blocking.isBlocked(order, offset, picks)) {
+            if (isLeft || blocking.waitsAtMigration(batch, i, order) || blocking.isBlocked(order, offset, picks)) {
                 if (next != null) {
                     hasStopped = true;
                     return;

@@ -150,7 +150,7 @@ public final class UnsettledKeys {
 
     /**
      * Always reads all: the store has no index for it, and a statement may truncate a thousand tables. It ignores the acknowledgements,
-     * because applying does not check that a renamed table waits for its other names.
+     * which at worst delays a barrier until they are applied.
      */
     int countOfSubject(long subject) {
         if (countOfSubject == null) {

@@ -7,6 +7,7 @@ import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
@@ -22,6 +23,7 @@ import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +86,11 @@ abstract class OnOrderedGroup {
                     .build());
         }
         log.append(new Command.Append(1, BatchCodec.encode(batch.build()))).join();
+    }
+
+    void describe(TableVersion version) {
+        log.submit(List.of(new VersionCommand.AppendVersions(1, last, List.of(version), new byte[0])))
+                .join();
     }
 
     void changeKey(long from, long to) {

@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.EventOrders;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.KeyMigration;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
@@ -108,6 +109,13 @@ final class InspectedLog {
     Optional<KeyOrder> order(long offset) {
         return batchAt(offset)
                 .map(batch -> orders.at(batch, Math.toIntExact(offset - batch.baseOffset()), lastSubjects));
+    }
+
+    /** Returns the last migration of the key before the event. */
+    Optional<KeyMigration> migrationBefore(long offset) {
+        return batchAt(offset)
+                .flatMap(batch -> batch.version(Math.toIntExact(offset - batch.baseOffset())))
+                .flatMap(version -> KeyMigration.before(version, view.tables(group.streamId())));
     }
 
     /** The table of that hash, if the batch around the offset knows it. */

@@ -88,6 +88,11 @@ final class WaitingReasons {
         if (own.why() != BlockedReason.NOTHING) {
             return own;
         }
+        Optional<UnsettledMessage> migrated =
+                log.migrationBefore(blocked.offset()).flatMap(migration -> migration.firstUnsettled(view, group));
+        if (migrated.isPresent()) {
+            return new Reason(BlockedReason.TABLE, migrated);
+        }
         BlockedKey before = blockedBefore(byKey(subject), blocked);
         return before == null ? Reason.NOTHING : of(before, steps - 1).as(BlockedReason.TRUNCATE);
     }
