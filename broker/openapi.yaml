@@ -10268,7 +10268,7 @@ components:
           - other_key
           - nothing
           - unknown
-          description: "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the key, an earlier `truncate`, all earlier messages of the `table` that it truncates, `nothing` any more, or an `unknown` message that one request could not find."
+          description: "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the key, an earlier `truncate`, all earlier messages of the `table` if it is a truncate or follows a rename or another migration of the key, `nothing` any more, or an `unknown` message that one request could not find."
         blocked_by:
           $ref: "#/components/schemas/Unsettled"
         dead_letter:
@@ -13020,7 +13020,7 @@ components:
           - other_key
           - nothing
           - unknown
-          description: "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the key, an earlier `truncate`, all earlier messages of the `table` that it truncates, `nothing` any more, or an `unknown` message that one request could not find."
+          description: "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the key, an earlier `truncate`, all earlier messages of the `table` if it is a truncate or follows a rename or another migration of the key, `nothing` any more, or an `unknown` message that one request could not find."
         blocked_by:
           $ref: "#/components/schemas/Unsettled"
         event:

@@ -256,12 +256,12 @@ public record DatabaseState(
     /**
      * Columns whose values need care, {@code schema.table.column} each.
      *
-     * @param textKeys key columns whose values Penstock compares as they are written, and Postgres does not
+     * @param looseKeys key columns that ordered groups ignore, because equal values can have different texts
      * @param largeBigints bigint columns with values beyond 2^53, as far as the statistics show
      */
-    public record Values(List<String> textKeys, List<String> largeBigints) {
+    public record Values(List<String> looseKeys, List<String> largeBigints) {
         public Values {
-            textKeys = List.copyOf(textKeys);
+            looseKeys = List.copyOf(looseKeys);
             largeBigints = List.copyOf(largeBigints);
         }
     }

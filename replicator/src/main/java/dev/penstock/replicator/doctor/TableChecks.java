@@ -236,13 +236,15 @@ final class TableChecks {
     }
 
     private static void values(Target target, Values values, List<Finding> findings) {
-        if (!values.textKeys().isEmpty()) {
-            findings.add(Finding.warn(
-                    Check.TABLES,
-                    "keys that are compared as text: " + ListText.some(values.textKeys()),
-                    "equal values can have different texts, such as 'Bob' and 'bob': the order of events is lost"
-                            + " where a row is deleted, and inserted again with another text of its key",
-                    Fix.byHand("write such keys in one form, or order groups by other columns (key_columns)")));
+        if (!values.looseKeys().isEmpty()) {
+            findings.add(
+                    Finding.warn(
+                            Check.TABLES,
+                            "keys that slow ordered groups down: " + ListText.some(values.looseKeys()),
+                            "equal values can have different texts, such as 'Bob' and 'bob', so rows that differ only in"
+                                    + " these columns wait for each other",
+                            Fix.byHand(
+                                    "if that is too slow, give the table a key of another type, such as bigint, uuid or citext")));
         }
         if (NumberForms.of(target.options()).bigint() == NumberForm.NUMBER
                 && !values.largeBigints().isEmpty()) {

@@ -70,6 +70,7 @@ public record TableShape(
 
     /**
      * @param toastable whether Postgres stores a large value of it out of line
+     * @param nondeterministic whether it has such a collation
      * @param alteredBy the transaction that added it, or last altered or dropped it
      * @param missing what rows have in it that were written before it was added, unless the table was rewritten since
      */
@@ -80,6 +81,7 @@ public record TableShape(
             boolean generated,
             boolean toastable,
             boolean notNull,
+            boolean nondeterministic,
             int alteredBy,
             TableColumn.OldRows missing) {
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Renders key values for their hash: values that are equal in Postgres get equal text. Text under a nondeterministic collation,
- * and arrays of other types than numeric, are compared as they are written. Stateless.
+ * Renders key values for their hash: values that are equal in Postgres get equal text. {@code KeySpelling} lists the types
+ * for which that holds, and groups leave all others out of the order. Stateless.
  */
 final class ComparedValues {
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ final class KnownTables {
     }
 
     private final String systemId;
+    private final BooleanSupplier mayLeaveOutOfOrder;
     private final Map<Integer, TableVersion> current = new TreeMap<>();
 
     /** The newest preview of each table. */
@@ -51,7 +53,9 @@ final class KnownTables {
 
     private int lastNumber;
 
-    KnownTables(String systemId, StreamTables stored) {
+    /** @param mayLeaveOutOfOrder tells whether the cluster can store a version that leaves columns out of the order */
+    KnownTables(String systemId, StreamTables stored, BooleanSupplier mayLeaveOutOfOrder) {
+        this.mayLeaveOutOfOrder = mayLeaveOutOfOrder;
         this.systemId = systemId;
         stored.all().forEach(one -> add(one.version()));
     }
@@ -130,7 +134,7 @@ final class KnownTables {
                                 lastNumber + 1,
                                 catalog,
                                 truncatedBy.getOrDefault(seen.relation().oid(), 0))
-                        .make(tableId, replaces));
+                        .make(tableId, replaces, mayLeaveOutOfOrder));
     }
 
     /** Returns a preview of the table if the catalog has names for it that no version has yet. */

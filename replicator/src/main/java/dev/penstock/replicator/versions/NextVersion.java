@@ -1,5 +1,6 @@
 package dev.penstock.replicator.versions;
 
+import dev.penstock.replicator.feed.KeySpelling;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.feed.TableShape.Attribute;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Makes a table's version of a sighting and of its last version. Pure. */
@@ -89,7 +91,7 @@ final class NextVersion {
                 origin);
     }
 
-    TableVersion make(int tableId, List<Integer> replaces) {
+    TableVersion make(int tableId, List<Integer> replaces, BooleanSupplier mayLeaveOutOfOrder) {
         if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
             // The catalog has columns that a list of the publication has kept from readers.
             return copy(
@@ -104,7 +106,8 @@ final class NextVersion {
                                     terms.membership(),
                                     lastOrigin.terms().composites(),
                                     lastOrigin.terms().wholes(),
-                                    lastOrigin.terms().attachedBy())));
+                                    lastOrigin.terms().attachedBy(),
+                                    last.get().leftOutOfOrder())));
         }
         Relation relation = seen.relation();
         List<TableColumn> before = last.map(TableVersion::columns).orElse(List.of());
@@ -119,7 +122,7 @@ final class NextVersion {
         boolean rewritten = settled.filter(this::isRewritten).isPresent()
                 || columns.stream().anyMatch(this::hasLostLabel)
                 || hasAlteredComposite();
-        return new TableVersion(
+        TableVersion version = new TableVersion(
                 number,
                 tableId,
                 TableVersion.State.LIVE,
@@ -138,7 +141,28 @@ final class NextVersion {
                         .toList(),
                 last.map(TableVersion::rewrites).orElse(0) + (rewritten ? 1 : 0),
                 replaces,
-                origin(identities, idBase, settled));
+                origin(identities, idBase, settled, terms));
+        List<String> leftOut = leftOutOfOrder(version, identities);
+        return leftOut.isEmpty() || !mayLeaveOutOfOrder.getAsBoolean()
+                ? version
+                : copy(
+                        version,
+                        number,
+                        version.state(),
+                        origin(identities, idBase, settled, terms.leavingOutOfOrder(leftOut)));
+    }
+
+    /** Without the catalog, a column that was left out stays so. */
+    private List<String> leftOutOfOrder(TableVersion version, List<Identity> identities) {
+        List<String> before = last.map(TableVersion::leftOutOfOrder).orElse(List.of());
+        return KeySpelling.leftOutOfOrder(version.orderColumns(), column -> {
+            Identity identity = identities.get(version.columns().indexOf(column));
+            return attribute(identity)
+                    .map(Attribute::nondeterministic)
+                    .orElseGet(() -> identity.before()
+                            .filter(was -> before.contains(was.name()))
+                            .isPresent());
+        });
     }
 
     private List<List<Integer>> numbers() {
@@ -261,7 +285,8 @@ final class NextVersion {
                         .isPresent();
     }
 
-    private TableOrigin origin(List<Identity> identities, long idBase, Optional<TableShape> settled) {
+    private TableOrigin origin(
+            List<Identity> identities, long idBase, Optional<TableShape> settled, TableOrigin.Terms withTerms) {
         List<List<Integer>> numbers = identities.stream().map(Identity::numbers).toList();
         // A generated column that loses its expression must not look like a new one.
         int lastGenerated = settled.stream()
@@ -295,7 +320,7 @@ final class NextVersion {
                         .orElse(lastOrigin.files()),
                 settled.map(shape -> shape.alterations(lastAttribute)).orElse(lastOrigin.alterations()),
                 partitions(settled),
-                terms);
+                withTerms);
     }
 
     private Partitions partitions(Optional<TableShape> settled) {

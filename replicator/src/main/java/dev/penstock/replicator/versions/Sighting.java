@@ -46,7 +46,7 @@ record Sighting(Relation relation, List<String> key, CatalogView catalog, Lsn ls
     TableOrigin.Terms terms(TableOrigin.Terms last) {
         TableShape table = catalog.table(relation.oid()).orElse(null);
         if (table == null) {
-            return last;
+            return last.leavingOutOfOrder(List.of());
         }
         long membership = table.membership().terms();
         if (xid != 0) {

@@ -281,7 +281,7 @@ class DoctorIT {
         // then
         assertThat(found(Doctor.examine(source.config()), Check.TABLES))
                 .containsExactly(
-                        "WARN keys that are compared as text: x.odd.a, x.odd.b, x.odd.c",
+                        "WARN keys that slow ordered groups down: x.odd.a, x.odd.b, x.odd.c",
                         "WARN bigint values beyond 2^53: x.ids.id");
     }
 

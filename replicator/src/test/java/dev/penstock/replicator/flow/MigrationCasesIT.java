@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
@@ -46,6 +47,31 @@ class MigrationCasesIT extends PostgresTestBase {
         assertThat(column("t", "p").type().declared()).isEqualTo("x.price[]");
         assertThat(column("t", "m").type().labels()).containsExactly("sad", "ok");
         expect("insert", "truncate", "insert");
+    }
+
+    @Test
+    void shouldLeaveKeysWithSeveralSpellingsOutOfTheOrderOnceTheClusterCanStoreThat() throws SQLException {
+        source.log.featureLevel = Feature.COARSE_ORDER.level() - 1;
+        begin(
+                "create collation nocase (provider = icu, locale = 'und-u-ks-level2', deterministic = false)",
+                "create type pair as (a numeric, b int)",
+                "create table t (shop int, name text collate nocase, n numeric, primary key (shop, name, n))",
+                "create table arrays (a int[], b interval[], c pair, primary key (a, b, c))",
+                "create table plain (a text[], b numeric[], c interval, note text collate nocase, primary key (a, b, c))");
+        assertThat(latest("t").leftOutOfOrder()).isEmpty();
+
+        source.log.featureLevel = Feature.COARSE_ORDER.level();
+        source.sql(
+                "insert into t values (1, 'Ann', 1)",
+                "insert into arrays values ('{}', '{}', '(1,1)')",
+                "insert into plain values ('{}', '{}', '1 day')");
+
+        expect("insert", "insert", "insert");
+        assertThat(source.events(3).getFirst().subject().version())
+                .isEqualTo(latest("t").number());
+        assertThat(latest("t").leftOutOfOrder()).containsExactly("name", "n");
+        assertThat(latest("arrays").leftOutOfOrder()).containsExactly("b", "c");
+        assertThat(latest("plain").leftOutOfOrder()).isEmpty();
     }
 
     @Test

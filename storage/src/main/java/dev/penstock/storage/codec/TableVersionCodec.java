@@ -26,6 +26,7 @@ public final class TableVersionCodec {
 
     private static final int HAS_TERMS = 2;
     private static final int HAS_ATTACHMENTS = 4;
+    private static final int HAS_COARSE_ORDER = 8;
 
     private TableVersionCodec() {}
 
@@ -129,7 +130,8 @@ public final class TableVersionCodec {
         out.varint(origin.lastAttribute())
                 .u8((origin.mayLackColumns() ? LACKS_COLUMNS : 0)
                         | (hasTerms ? HAS_TERMS : 0)
-                        | (terms.attachedBy() == 0 ? 0 : HAS_ATTACHMENTS))
+                        | (terms.attachedBy() == 0 ? 0 : HAS_ATTACHMENTS)
+                        | (terms.leftOutOfOrder().isEmpty() ? 0 : HAS_COARSE_ORDER))
                 .varint(origin.idBase());
         out.i64(origin.files()).i64(origin.alterations());
         writeList(out, origin.partitions().oids(), out::i32);
@@ -142,6 +144,9 @@ public final class TableVersionCodec {
         if (terms.attachedBy() != 0) {
             out.i32(terms.attachedBy());
         }
+        if (!terms.leftOutOfOrder().isEmpty()) {
+            ModelCodec.writeTexts(out, terms.leftOutOfOrder());
+        }
     }
 
     private static TableOrigin readOrigin(ByteReader in) {
@@ -153,7 +158,8 @@ public final class TableVersionCodec {
         List<List<Integer>> attributes =
                 in.list("attributes", 1, () -> in.list("attribute numbers", 1, () -> readNumber(in)));
         int lastAttribute = readNumber(in);
-        int flags = in.bounded("the flags of an origin", LACKS_COLUMNS | HAS_TERMS | HAS_ATTACHMENTS);
+        int flags =
+                in.bounded("the flags of an origin", LACKS_COLUMNS | HAS_TERMS | HAS_ATTACHMENTS | HAS_COARSE_ORDER);
         return new TableOrigin(
                 lsn,
                 micros,
@@ -177,7 +183,11 @@ public final class TableVersionCodec {
             composites.put(in.i32(), in.i64());
         }
         return new TableOrigin.Terms(
-                membership, composites, readNumber(in), (flags & HAS_ATTACHMENTS) == 0 ? 0 : in.i32());
+                membership,
+                composites,
+                readNumber(in),
+                (flags & HAS_ATTACHMENTS) == 0 ? 0 : in.i32(),
+                (flags & HAS_COARSE_ORDER) == 0 ? List.of() : ModelCodec.readTexts(in));
     }
 
     private static void writeName(ByteWriter out, TableName name) {

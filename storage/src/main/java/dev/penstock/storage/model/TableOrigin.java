@@ -63,8 +63,11 @@ public record TableOrigin(
      *     its {@linkplain TableOrigin#tableAt joined tables} here.
      * @param wholes how many of its ancestors are partitioned tables in which its rows keep their identity
      * @param attachedBy the sum of the transactions that have attached older tables as its partitions
+     * @param leftOutOfOrder empty if equal keys have equal hashes; else the names of the key's columns in which equal values can have
+     *     different texts. Ordered groups ignore these columns.
      */
-    public record Terms(long membership, Map<Integer, Long> composites, int wholes, int attachedBy) {
+    public record Terms(
+            long membership, Map<Integer, Long> composites, int wholes, int attachedBy, List<String> leftOutOfOrder) {
         public static final Terms UNKNOWN = new Terms(0, Map.of(), 0, 0);
         public static final long UNPUBLISHED = -1;
 
@@ -73,6 +76,15 @@ public record TableOrigin(
 
         public Terms {
             composites = Collections.unmodifiableMap(new TreeMap<>(composites));
+            leftOutOfOrder = List.copyOf(leftOutOfOrder);
+        }
+
+        public Terms(long membership, Map<Integer, Long> composites, int wholes, int attachedBy) {
+            this(membership, composites, wholes, attachedBy, List.of());
+        }
+
+        public Terms leavingOutOfOrder(List<String> columns) {
+            return new Terms(membership, composites, wholes, attachedBy, columns);
         }
     }
 

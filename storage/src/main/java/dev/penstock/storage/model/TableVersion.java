@@ -124,6 +124,11 @@ public record TableVersion(
         return columns.stream().filter(column -> names.contains(column.name())).toList();
     }
 
+    /** See {@link TableOrigin.Terms#leftOutOfOrder}. */
+    public List<String> leftOutOfOrder() {
+        return origin.terms().leftOutOfOrder();
+    }
+
     /** Returns whether each name of a table or a column means the same in another version of this table. */
     public boolean hasSameNames(TableVersion other) {
         return name.equals(other.name)

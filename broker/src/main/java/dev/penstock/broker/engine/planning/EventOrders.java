@@ -70,14 +70,14 @@ public final class EventOrders {
         long own = subjects[batch.columns().subject(i)];
         Chosen columns = readsValues() ? chosenOf(batch, i) : null;
         long subject = columns == null ? own : columns.subject;
-        if (batch.columns().barrier(i)) {
+        RowHashes row = batch.columns().barrier(i) ? null : RowHashes.of(batch, i, own);
+        if (row == null) {
             return new KeyOrder(subject, 0, subject);
         }
-        long row = batch.columns().keyHash(i);
         if (columns == null) {
-            return new KeyOrder(row, batch.columns().oldKeyHash(i), subject, row == 0 ? 0 : moveKey(batch, i));
+            return new KeyOrder(row.key(), row.oldKey(), subject, row.key() == 0 ? 0 : moveKey(batch, i));
         }
-        return byColumns(batch, i, columns, own);
+        return byColumns(batch, i, columns, row, own);
     }
 
     private @Nullable Chosen chosenOf(LogBatch batch, int i) {
@@ -125,24 +125,23 @@ public final class EventOrders {
                 .orElse(column);
     }
 
-    private KeyOrder byColumns(LogBatch batch, int i, Chosen columns, long own) {
+    private KeyOrder byColumns(LogBatch batch, int i, Chosen columns, RowHashes row, long own) {
         long subject = columns.subject;
         boolean changesKey = KeyChange.isIn(batch, i);
-        ColumnValues.Texts texts = columns.values
-                .of(new EventAt(
-                        batch.header(),
-                        batch.columns(),
-                        i,
-                        () -> batch.decoded().bodies()))
-                .orElse(null);
+        ColumnValues.Texts texts = columns.values.of(valuesAt(batch, i)).orElse(null);
         if (texts == null || (changesKey ? 1 : 0) + (texts.before().isPresent() ? 1 : 0) > (ordersMoves ? 1 : 0)) {
             return new KeyOrder(subject, 0, subject);
         }
         long left = changesKey
-                ? rowKey(batch.columns().oldKeyHash(i), own, subject)
+                ? rowKey(row.oldKey(), own, subject)
                 : texts.before().map(old -> hash(subject, old)).orElseGet(() -> moveKey(batch, i));
-        return new KeyOrder(
-                hash(subject, texts.after()), rowKey(batch.columns().keyHash(i), own, subject), subject, left);
+        return new KeyOrder(hash(subject, texts.after()), rowKey(row.key(), own, subject), subject, left);
+    }
+
+    /** Returns the event with its columns under their stored names. */
+    static EventAt valuesAt(LogBatch batch, int i) {
+        return new EventAt(
+                batch.header(), batch.columns(), i, () -> batch.decoded().bodies());
     }
 
     private long moveKey(LogBatch batch, int i) {
@@ -158,7 +157,7 @@ public final class EventOrders {
      * 64-bit FNV-1a from the subject's hash on, then mixed, as keys differ in their last characters; never 0. Must not
      * change.
      */
-    private static long hash(long subject, String values) {
+    static long hash(long subject, String values) {
         long hash = subject;
         for (int i = 0; i < values.length(); i++) {
             hash = step(hash, values.charAt(i));

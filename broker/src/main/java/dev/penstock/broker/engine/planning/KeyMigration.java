@@ -54,6 +54,7 @@ public record KeyMigration(long offset, Set<Long> subjects) {
                 version.name(),
                 version.wholes(),
                 version.replaces(),
+                version.leftOutOfOrder(),
                 key.stream()
                         .map(column -> Map.entry(column.name(), column.type()))
                         .toList());

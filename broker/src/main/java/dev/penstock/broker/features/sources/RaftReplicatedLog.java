@@ -108,6 +108,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public int featureLevel() {
+        return state.featureLevel();
+    }
+
+    @Override
     public int restoredAtLevel() {
         return state.restoredAtLevel();
     }

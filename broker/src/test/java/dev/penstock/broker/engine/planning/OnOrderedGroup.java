@@ -88,6 +88,20 @@ abstract class OnOrderedGroup {
         log.append(new Command.Append(1, BatchCodec.encode(batch.build()))).join();
     }
 
+    /** The row has only its key. Both objects are JSON with single quotes. */
+    void appendRow(EventSubject table, Action action, String row, String changes) {
+        EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
+        last = new SourcePosition(1, new Lsn(last.commitLsn().value() + 1), 0);
+        byte[] json = row.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        batch.add(new ChangeEvent.Builder(last, action, table)
+                .keyHash(row.hashCode())
+                .key(json)
+                .record(json)
+                .changes(changes.replace('\'', '"').getBytes(StandardCharsets.UTF_8))
+                .build());
+        log.append(new Command.Append(1, BatchCodec.encode(batch.build()))).join();
+    }
+
     void describe(TableVersion version) {
         log.submit(List.of(new VersionCommand.AppendVersions(1, last, List.of(version), new byte[0])))
                 .join();

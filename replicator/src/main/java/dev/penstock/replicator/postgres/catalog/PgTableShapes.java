@@ -235,6 +235,8 @@ public final class PgTableShapes {
         List<Integer> modifiers = numbers(row, "modifiers");
         List<Integer> xids = numbers(row, "xids");
         Boolean[] notNulls = (Boolean[]) row.getArray("not_nulls").getArray();
+        Boolean[] nondeterministic =
+                (Boolean[]) row.getArray("nondeterministic").getArray();
         Boolean[] generated = (Boolean[]) row.getArray("generated").getArray();
         Boolean[] toastable = (Boolean[]) row.getArray("toastable").getArray();
         String[] presences = (String[]) row.getArray("presences").getArray();
@@ -250,6 +252,7 @@ public final class PgTableShapes {
                     generated[i],
                     toastable[i],
                     notNulls[i],
+                    nondeterministic[i],
                     xids.get(i),
                     oldRows(TableColumn.OldRows.Kind.valueOf(missingKinds[i]), missingValues.get(i))));
         }

@@ -148,6 +148,7 @@ public final class TableShapeSql {
                 cross join lateral (
                     select array_agg(bytes{attname}) as names, array_agg(cast(atttypid as bigint)) as types,
                            array_agg(cast(atttypmod as bigint)) as modifiers, array_agg(attnotnull) as not_nulls,
+                           array_agg(nondeterministic) as nondeterministic,
                            array_agg(cast(cast(xmin as text) as bigint)) as xids, array_agg(attgenerated <> '') as generated,
                         array_agg(attstorage in ('x', 'e') and (c.relkind = 'p' or c.reltoastrelid <> 0)) as toastable,
                            array_agg(case when attisdropped then 'DROPPED'
@@ -161,6 +162,7 @@ public final class TableShapeSql {
                                           then 'VALUE' else 'UNKNOWN' end) as missing_kinds,
                            array_agg(bytes{coalesce(left(missing[1], 1024), '')}) as missing_values
                     from (select a.xmin, attnum, attname, atttypid, atttypmod, attnotnull, attisdropped, attgenerated, attstorage,
+                                 coalesce((select not collisdeterministic from pg_collation l where l.oid = a.attcollation), false) as nondeterministic,
                                  array(select distinct array_to_string(m.attmissingval, '') from pg_attribute m
                                        where (a.atthasmissing or c.relkind = 'p') and m.attrelid = any (leaves.oids)
                                          and m.attname = a.attname and m.atthasmissing) as missing
