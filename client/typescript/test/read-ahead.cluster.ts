@@ -17,7 +17,7 @@ const BATCH = 10;
 const FIRST = 1;
 const PATIENCE = {timeout: 60_000};
 
-/** A message that stays leased fails its test. The leader does not prefetch for leases this long, so batches are full. */
+/** A message that stays leased fails its test. */
 const LEASE_MILLIS = 7_200_000;
 
 const {fetch: realFetch, setTimeout: realSetTimeout, WebSocket: RealWebSocket} = globalThis;

@@ -3,13 +3,6 @@ package dev.penstock.base.config;
 /** The optimisations of delivery that can be switched off. The leader's settings apply. */
 public record DeliverySettings(
         @ConfigKey(
-                key = "prefetch",
-                doc =
-                        "Busy groups [lease messages](../internals/decisions.md#busy-groups-prefetch) for receives that are yet to come.",
-                fallback = "true")
-        boolean prefetch,
-
-        @ConfigKey(
                 key = "grants_with_appends",
                 doc =
                         "Waiting receives get new events in [the same commit](../internals/decisions.md#grants-follow-the-append-that-they-are-for) that stores them, and small batches pause for this.",

@@ -24,6 +24,13 @@ final class KnownKeys {
         gather(root, "");
     }
 
+    /** Returns what to tell of a key that the newest release had, and this version lacks. */
+    static Optional<String> removal(String key) {
+        return key.equals("delivery.prefetch")
+                ? Optional.of("this setting was removed, because the leader no longer prefetches messages; delete it")
+                : Optional.empty();
+    }
+
     private void gather(Class<? extends Record> type, String prefix) {
         for (RecordComponent component : keysOf(type)) {
             ConfigKey setting = settingOf(component);

@@ -78,7 +78,7 @@ final class RecordBinder {
                         .map(nearest -> "did you mean " + nearest + "?")
                         .orElse("expected one of "
                                 + String.join(", ", keys.stream().sorted().toList()));
-                problems.add(entry.place(), key, "unknown key; " + hint);
+                problems.add(entry.place(), key, KnownKeys.removal(key).orElse("unknown key; " + hint));
             }
         });
     }

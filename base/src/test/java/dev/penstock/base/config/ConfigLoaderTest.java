@@ -100,6 +100,13 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void shouldSayThatAKeyWasRemoved() {
+        assertThat(SettingsFile.problems(directory, SettingsFile.MINIMAL + "delivery: { prefetch: false }\n"))
+                .containsExactly("5 delivery.prefetch: this setting was removed, because the leader no longer"
+                        + " prefetches messages; delete it");
+    }
+
+    @Test
     void shouldListTheKeysWhereNoneIsNear() {
         assertThat(SettingsFile.problems(directory, SettingsFile.MINIMAL + "http: { xyzzy: 1 }\n"))
                 .containsExactly(

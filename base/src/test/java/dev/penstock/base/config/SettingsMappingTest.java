@@ -92,7 +92,6 @@ class SettingsMappingTest {
               webhook_connections: 77
               purge_interval: 60s
             delivery:
-              prefetch: false
               grants_with_appends: false
             sqs:
               region: eu-west-1
@@ -234,7 +233,7 @@ class SettingsMappingTest {
                         new LimitSettings(
                                 3_000, 300, 32 << 10, 3 << 20, 9 << 20, 6_000, 16_000, 120_000, 31_000, 1_000, 60_000,
                                 70, 7, 77),
-                        new DeliverySettings(false, false),
+                        new DeliverySettings(false),
                         new SqsSettings("eu-west-1", "123456789012"),
                         new WebhookSettings(
                                 List.of("10.1.0.0/16", "::1"),

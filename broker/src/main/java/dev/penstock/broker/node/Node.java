@@ -275,11 +275,8 @@ public final class Node implements AutoCloseable {
                 Clock.systemUTC());
         copy.serve(network.handlers());
         open.add("history", new HistoryTimer(services.sampler, copy, services.ports));
-        Handover handover = new Handover(
-                started,
-                services.groups,
-                services.sinks.task(),
-                config.timeouts().shutdownMillis() / 5);
+        Handover handover =
+                new Handover(started, services.sinks.task(), config.timeouts().shutdownMillis() / 5);
         // Closed before Raft, which hands the leadership over.
         open.add("the leader's own leases", () -> handover.prepare().get());
         ClusterWatch watch = open.add("cluster watch", new ClusterWatch(started, network.peers(), disk, handover));

@@ -300,9 +300,7 @@ final class NodeServices {
                                 config.limits().inFlightPerGroup(),
                                 config.limits().groups(),
                                 config.limits().webhooks(),
-                                new DeliveryPolicies(
-                                        config.delivery().prefetch(),
-                                        config.delivery().grantsWithAppends()))));
+                                new DeliveryPolicies(config.delivery().grantsWithAppends()))));
     }
 
     private SendService openSending(BatchCache batches, OpenParts open) {

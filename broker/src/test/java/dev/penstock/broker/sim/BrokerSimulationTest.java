@@ -102,7 +102,7 @@ class BrokerSimulationTest {
     }
 
     private static LongStream fixedSeeds() {
-        // Only busy worlds prefetch, and the seeds from 94 to 99 are busy.
+        // The seeds from 94 to 99 are busy worlds.
         LongStream all = LongStream.concat(LongStream.range(0, 86), LongStream.range(94, 100));
         return LongStream.concat(LongStream.of(RICHEST_SEEDS), all).distinct();
     }
@@ -143,7 +143,6 @@ class BrokerSimulationTest {
         softly.assertThat(totals.rowsRead).as("rows read into the stream").isGreaterThan(20);
         softly.assertThat(totals.backfills).as("backfills").isGreaterThan(15);
         softly.assertThat(totals.grantedAhead).as("grants behind their append").isGreaterThan(20);
-        softly.assertThat(totals.prefetched).as("grants prefetched").isGreaterThan(120);
         softly.assertThat(totals.orderedGranted).as("granted in order").isGreaterThan(2_000);
         softly.assertThat(totals.waited).as("came from waiting").isGreaterThan(80);
         softly.assertThat(totals.leftOut).as("left out for newer versions").isGreaterThan(1_000);

@@ -254,9 +254,6 @@ final class History {
         if (plannedAhead.remove(grant.visibilityMillis())) {
             world.totals.grantedAhead++;
         }
-        if (grant.visibilityMillis() > Clients.BUSY_VISIBILITY_MILLIS) {
-            world.totals.prefetched++;
-        }
         known(grant.groupId()).granted(grant, granted, moment);
     }
 

@@ -36,7 +36,6 @@ final class Totals {
     /** Grants of events that were not applied yet. */
     long grantedAhead;
 
-    long prefetched;
     long redelivered;
     /** Receives that got the same messages again. */
     long repeated;
@@ -91,7 +90,6 @@ final class Totals {
         counts.put("confirmations", confirmations);
         counts.put("messages granted", granted);
         counts.put("grants behind their append", grantedAhead);
-        counts.put("grants prefetched", prefetched);
         counts.put("granted again", redelivered);
         counts.put("receives repeated", repeated);
         counts.put("leases that ended", leasesEnded);

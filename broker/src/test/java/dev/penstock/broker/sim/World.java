@@ -34,7 +34,7 @@ final class World {
     /** Of this seed: little is written and little breaks, so that consumers often wait at the end of the log. */
     final boolean quiet;
 
-    /** Of this seed: consumers receive alike and acknowledge at once, as those of SQS do, so that their group prefetches. */
+    /** Of this seed: consumers receive alike and acknowledge at once, as those of SQS do. */
     final boolean busy;
 
     private final int paceNanos;

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.client.ReceiveOptions;
-import dev.penstock.client.Received;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Webhooks;
 import dev.penstock.testkit.InProcessCluster;
@@ -14,12 +12,10 @@ import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +25,6 @@ import org.junit.jupiter.api.Test;
 class HandoverClusterIT {
 
     private static final int ROWS = 1_000;
-    private static final int CONSUMERS = 8;
-    private static final int ROUNDS = 4;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final InProcessCluster cluster;
@@ -44,23 +38,19 @@ class HandoverClusterIT {
     }
 
     @Test
-    void shouldSendNoEventTwiceAndKeepNoPrefetchedMessage() throws Exception {
+    void shouldSendNoEventTwice() throws Exception {
         cluster.addSource();
         TestEndpoint endpoint = new TestEndpoint(this::accept);
         try {
-            // given: a webhook with requests on their way, and consumers that have just acknowledged
+            // given: a webhook with requests on their way
             String url = endpoint.url("/");
             client.webhooks()
                     .create(
                             group("handover-hook"),
                             new Webhooks.Settings(url, null, null, null, null, null, Map.of(), null, null));
-            client.createGroup(group("handover").visibleAfter(Duration.ofMinutes(10)));
             Rows.insert(cluster, ROWS);
             int leader = cluster.leader();
             await().atMost(PATIENCE).until(() -> endpoint.requests().size() > ROWS / 10);
-            for (int round = 0; round < ROUNDS; round++) {
-                receiveAndAcknowledgeTogether();
-            }
             // when
             FutureTask<Void> stop = new FutureTask<>(() -> {
                 cluster.stop(leader);
@@ -70,7 +60,6 @@ class HandoverClusterIT {
             stopping.complete(null);
             stop.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             // then
-            assertThat(client.group("handover").inFlight()).isZero();
             await().atMost(PATIENCE).until(() -> OrderClusterIT.isDone(client.group("handover-hook")));
             assertThat(endpoint.requests())
                     .map(request -> request.header("webhook-id"))
@@ -93,17 +82,5 @@ class HandoverClusterIT {
             stopping.join();
         }
         return 204;
-    }
-
-    private void receiveAndAcknowledgeTogether() {
-        List<CompletableFuture<Received>> receives = Stream.generate(
-                        () -> client.receiveAsync("handover", ReceiveOptions.upTo(10)))
-                .limit(CONSUMERS)
-                .toList();
-        CompletableFuture.allOf(receives.stream()
-                        .map(receive ->
-                                receive.thenCompose(received -> client.ackAsync("handover", received.receipts())))
-                        .toArray(CompletableFuture<?>[]::new))
-                .join();
     }
 }

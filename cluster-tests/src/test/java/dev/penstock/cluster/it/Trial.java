@@ -41,7 +41,7 @@ public final class Trial {
     /** How long the load runs before the fault, and again after it. */
     private static final double LOADED_SECONDS = 1.4;
 
-    /** So many consumers receive so few messages that the leader prefetches for them. */
+    /** So many consumers receive so few messages that their requests share entries of the log. */
     private static final int BUSY_CONSUMERS = 12;
 
     private static final int BUSY_MESSAGES = 10;
@@ -90,7 +90,7 @@ public final class Trial {
         this.alsoOrdered = alsoOrdered;
     }
 
-    /** The fault strikes while consumers work off a backlog. On a quiet machine they get prefetched messages. */
+    /** The fault strikes while consumers work off a backlog. */
     public static Trial ofBusyGroup(ClusterRig rig, TestPostgres postgres) {
         return new Trial(rig, postgres, ROWS_PER_SECOND, true, false);
     }

@@ -152,16 +152,8 @@ final class AppendGrants {
         if (!plan.served().isEmpty() || !group.acks().isEmpty()) {
             boolean small = next.columns().unpackedBytes() <= SMALL_BYTES
                     && plan.commands().stream().allMatch(AppendGrants::grantsOnlyNewEvents);
-            rounds.add(new Round(
-                    group,
-                    state,
-                    cursor.filter(),
-                    plan.served(),
-                    List.of(),
-                    plan.commands(),
-                    group.acks(),
-                    small,
-                    now));
+            rounds.add(
+                    new Round(group, state, cursor.filter(), plan.served(), plan.commands(), group.acks(), small, now));
         }
         return plan.messages();
     }

@@ -2,8 +2,6 @@ package dev.penstock.broker.engine.delivery;
 
 import dev.penstock.base.ports.Refused;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Everything that the {@link DeliveryEngine} asks {@link ReceiveService} to do. */
 sealed interface DeliveryEffect {
@@ -20,23 +18,13 @@ sealed interface DeliveryEffect {
     /** Reads the events of a committed grant, and responds with them. A small one is read on the engine's thread. */
     record Respond(PendingReceive receive, GrantResponder.Grant grant, boolean small) implements DeliveryEffect {}
 
-    /** Responds with a grant that was committed before the receive came. A small one is read on the engine's thread. */
-    record RespondPrefetched(PendingReceive receive, GrantResponder.Grant grant, boolean small)
-            implements DeliveryEffect {}
-
     record RespondEmpty(PendingReceive receive) implements DeliveryEffect {}
 
     record Refuse(PendingReceive receive, Refused refused) implements DeliveryEffect {}
-
-    /** Releases prefetched messages uncounted. Whatever the outcome is, {@link DeliveryEvent.Released} follows. */
-    record Release(
-            List<GrantResponder.Grant> grants, @Nullable WaitingGroup waiting) implements DeliveryEffect {}
 
     /** Tells clients' threads whether the group's acknowledgements should come to the engine, to share its next entry. */
     record Gather(String group, boolean gathers) implements DeliveryEffect {}
 
     /** Notes for the description of the group that a limit binds. */
     record Limited(String group, GroupLimit limit) implements DeliveryEffect {}
-
-    record Complete(CompletableFuture<Void> future) implements DeliveryEffect {}
 }

@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +49,7 @@ final class DeliveryEngine {
     private final AppliedState state;
     private final BatchCache batches;
     private final int maxInFlight;
-    private final Supplier<PrefetchPolicy> prefetchPolicy;
     private final GroupsByPhase groups;
-    private final Prefetcher prefetcher;
     private final AppendGrants appendGrants;
     private final ReturningGroups returning = new ReturningGroups();
 
@@ -68,20 +65,12 @@ final class DeliveryEngine {
     /** The effects of a step that throws are returned by the next one. */
     private final List<DeliveryEffect> effects = new ArrayList<>();
 
-    DeliveryEngine(
-            LeaderView leader,
-            AppliedState state,
-            BatchCache batches,
-            int maxInFlight,
-            DeliveryPolicies policies,
-            long nowNanos) {
+    DeliveryEngine(LeaderView leader, AppliedState state, BatchCache batches, int maxInFlight, long nowNanos) {
         this.leader = leader;
         this.state = state;
         this.batches = batches;
         this.maxInFlight = maxInFlight;
-        this.prefetchPolicy = policies.prefetch() ? PrefetchDemand::new : () -> PrefetchPolicy.NEVER;
         this.groups = new GroupsByPhase(batches, nowNanos);
-        this.prefetcher = new Prefetcher(state, batches, effects::add, nowNanos);
         this.appendGrants = new AppendGrants(batches, maxInFlight);
     }
 
@@ -94,16 +83,11 @@ final class DeliveryEngine {
             case DeliveryEvent.Applied applied -> groups.applied(applied.result());
             case DeliveryEvent.Appending append -> appending(append, nowNanos);
             case DeliveryEvent.AppendEnded ended -> appendGrants.end(ended);
-            case DeliveryEvent.Released released -> {
-                prefetcher.ended();
-                Optional.ofNullable(released.waiting()).ifPresent(this::landed);
-            }
             case DeliveryEvent.GroupDeleted deleted ->
                 groups.named(deleted.group()).ifPresent(group -> {
                     groups.wake(group);
                     groups.use(group, null);
                 });
-            case DeliveryEvent.HandingOver handOver -> prefetcher.handOver(handOver.prepared(), nowNanos);
             case DeliveryEvent.Aborted aborted -> groups.all().forEach(group -> refuse(group, aborted.refused()));
             case DeliveryEvent.LeadershipChanged _ ->
                 groups.all().forEach(leader.leadership().leads() ? groups::wake : this::refuseAsFollower);
@@ -125,7 +109,7 @@ final class DeliveryEngine {
 
     /** Returns how long there is no work if no event comes. */
     long idleNanos(long nowNanos) {
-        return Math.min(groups.idleNanos(nowNanos), prefetcher.idleNanos(nowNanos));
+        return groups.idleNanos(nowNanos);
     }
 
     private void work(Work work, long nowNanos) {
@@ -135,36 +119,22 @@ final class DeliveryEngine {
                 groups.readOn(state);
             }
             case PLAN, SEARCH, SAVE_POSITION -> groups.next(work).ifPresent(group -> plan(group, nowNanos));
-            case SETTLE -> {
-                prefetcher.releaseUnused(nowNanos, group -> groups.moveTo(group, Phase.RELEASING));
-                groups.settleEach(group -> settle(group, nowNanos));
-            }
+            case SETTLE -> groups.settleEach(group -> settle(group, nowNanos));
         }
     }
 
     // ---- requests ----
 
     private void requested(DeliveryEvent.Requested request, long nowNanos) {
-        WaitingGroup group = groups.open(request.group(), prefetchPolicy, nowNanos);
+        WaitingGroup group = groups.open(request.group(), nowNanos);
         PendingReceive receive = request.receive();
         if (receive != null) {
             returning.requested(group.name, nowNanos);
         }
+        group.add(receive, request.acks(), nowNanos);
+        groups.wake(group);
         // The report that the leadership is lost may have overtaken this request.
-        boolean leads = leader.leadership().leads();
-        boolean served = false;
-        try {
-            served = leads
-                    && receive != null
-                    && request.acks().commands().isEmpty()
-                    && prefetcher.serve(group, receive, nowNanos);
-        } finally {
-            if (!served) {
-                group.add(receive, request.acks(), nowNanos);
-                groups.wake(group);
-            }
-        }
-        if (!leads) {
+        if (!leader.leadership().leads()) {
             refuseAsFollower(group);
         }
     }
@@ -249,27 +219,20 @@ final class DeliveryEngine {
         group.sawExhausted(of.exhausted() > 0);
         ReadCursor cursor = cursorFor(group, of);
         long logMillis = state.logTimeMillis();
-        List<Round.Expected> expected = List.of();
         Plan plan = inDoubt.getOrDefault(group.name, -1L) >= term
                 ? FENCE
                 : obstacle(group, of, cursor, view, logMillis, nowNanos).orElse(null);
         if (plan == null) {
             GrantPlanner grants = grantPlanner(group, of, cursor, view, term, logMillis);
-            List<PendingReceive> receives = group.receives();
             plan = new RoundPlanner(view, of, grants, logMillis, nowNanos)
-                    .plan(receives, group.outlook(), group.backOffUntilNanos());
+                    .plan(group.receives(), group.outlook(), group.backOffUntilNanos());
             cursor.rate.granted(plan.messages(), logMillis);
-            if (plan.served().size() == receives.size() && !cursor.limits.limitsGrants()) {
-                expected = prefetcher.plan(group, of, view, grants, plan, nowNanos);
-            }
         }
-        List<Command> commands = new ArrayList<>(plan.commands());
-        expected.forEach(receive -> commands.add(receive.command()));
         plan.evaluatedTo().ifPresent(cursor::evaluatedTo);
         group.planned(plan.outlook(), plan.wakeNanos());
         group.sawAwaitedAcks(cursor.awaitsAcks(of));
         Round round =
-                new Round(group, of, cursor.filter(), plan.served(), expected, commands, group.acks(), false, nowNanos);
+                new Round(group, of, cursor.filter(), plan.served(), plan.commands(), group.acks(), false, nowNanos);
         follow(round, cursor, term);
     }
 
@@ -416,7 +379,6 @@ final class DeliveryEngine {
         if (!round.commands().isEmpty()) {
             inDoubt.remove(group.name);
         }
-        prefetcher.roundEnded(round, result, nowNanos);
         group.linger.begin(round.requests(), Round.messages(result), nowNanos - round.plannedNanos(), nowNanos);
         landed(group);
         if (!result.replies().stream().allMatch(Reply.Granted.class::isInstance)) {
@@ -458,7 +420,6 @@ final class DeliveryEngine {
                 refuse(group, refused);
             }
         }
-        prefetcher.roundEnded(round, null, nowNanos);
         landed(group);
         groups.replan(group);
     }

@@ -3,7 +3,6 @@ package dev.penstock.broker.engine.delivery;
 import dev.penstock.base.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.storage.machine.ApplyResult;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that can happen to the {@link DeliveryEngine}. */
@@ -24,18 +23,12 @@ sealed interface DeliveryEvent {
     /** @param refused the error for the round's receives; null if they are to be planned again */
     record RoundFailed(Round round, @Nullable Refused refused) implements DeliveryEvent {}
 
-    /** @param waiting the group that is {@link Phase#RELEASING} until this release has ended, if any */
-    record Released(@Nullable WaitingGroup waiting) implements DeliveryEvent {}
-
     /** An entry has made a stream longer, or has freed messages of a group. */
     record Applied(ApplyResult result) implements DeliveryEvent {}
 
     record GroupDeleted(String group) implements DeliveryEvent {}
 
     record LeadershipChanged() implements DeliveryEvent {}
-
-    /** The leadership is about to be handed over. The future completes when no prefetched message is leased any more. */
-    record HandingOver(CompletableFuture<Void> prepared) implements DeliveryEvent {}
 
     /** The engine stops, or a step has thrown. All waiting receives get this error. */
     record Aborted(Refused refused) implements DeliveryEvent {}

@@ -236,7 +236,7 @@ final class GrantResponder {
     }
 
     /** Completes when the release has an outcome. */
-    CompletableFuture<Void> release(GroupState group, Reply.Granted granted) {
+    private CompletableFuture<Void> release(GroupState group, Reply.Granted granted) {
         List<LeaseRef> leases = new ArrayList<>(granted.offsets().length);
         for (int i = 0; i < granted.offsets().length; i++) {
             leases.add(leaseAt(granted, i));

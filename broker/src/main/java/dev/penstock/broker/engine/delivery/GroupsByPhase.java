@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +64,8 @@ final class GroupsByPhase {
         return Optional.ofNullable(byName.get(name));
     }
 
-    WaitingGroup open(String name, Supplier<PrefetchPolicy> policy, long nowNanos) {
-        return byName.computeIfAbsent(name, unused -> new WaitingGroup(name, policy.get(), nowNanos));
+    WaitingGroup open(String name, long nowNanos) {
+        return byName.computeIfAbsent(name, unused -> new WaitingGroup(name, nowNanos));
     }
 
     /** Gives the group another cursor, and with it the id under which applied entries name the group. */

@@ -66,8 +66,7 @@ public final class MessageDelivery implements AutoCloseable {
         this.acknowledgements = acknowledgementsBy.apply(submitter);
         this.responder = new GrantResponder(
                 submitter, new MessageReader(state, batches), receiptHandles, readers, memory, filterFailures);
-        DeliveryEngine engine =
-                new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, policies, nanoTime.getAsLong());
+        DeliveryEngine engine = new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, nanoTime.getAsLong());
         this.receives = new ReceiveService(engine, submitter, leader, state, responder, activities, nanoTime);
         this.sourceLog = policies.grantsWithAppends() ? new SourceLog(submitter, receives) : submitter;
         this.retries = new RetryService(commands, state, new Readers(readers), holds);
@@ -177,14 +176,6 @@ public final class MessageDelivery implements AutoCloseable {
             CompletableFuture<?> unused = responder.release(
                     new Command.Release(leases.groupId(), leases.generation(), leases.leases()), deadlineMillis);
         };
-    }
-
-    /**
-     * Releases the prefetched messages, which the next leader would take for delivered, and prefetches no more for some seconds.
-     * Never fails.
-     */
-    public CompletableFuture<Void> prepareHandOver() {
-        return receives.prepareHandOver();
     }
 
     public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts) {

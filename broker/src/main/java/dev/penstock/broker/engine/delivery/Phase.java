@@ -18,30 +18,27 @@ enum Phase {
     /** Exactly one round is in flight, which serves receives or carries acknowledgements. */
     GRANTING,
     /** Exactly one round is in flight, which serves no request. It moves the read position or trims a queue. */
-    ADVANCING,
-    /** A receive found no messages, and the release of those that were prefetched for others is in flight. */
-    RELEASING;
+    ADVANCING;
 
     /** The table of transitions. A plan begins in {@link #IDLE}, so every outcome of a plan follows that phase. */
     boolean mayBecome(Phase next) {
         return switch (this) {
             case IDLE -> true;
-            case CAUGHT_UP -> next == IDLE || next == READY || next == GRANTING || next == RELEASING;
+            case CAUGHT_UP -> next == IDLE || next == READY || next == GRANTING;
             case LINGERING -> next == IDLE || next == READY;
             case READY, SEARCHING -> next == IDLE;
-            case GRANTING, ADVANCING, RELEASING ->
-                next == IDLE || next == READY || next == LINGERING || next == SEARCHING;
+            case GRANTING, ADVANCING -> next == IDLE || next == READY || next == LINGERING || next == SEARCHING;
         };
     }
 
     /** Whether only the outcome of the group's commands ends this phase. */
     boolean isInFlight() {
-        return this == GRANTING || this == ADVANCING || this == RELEASING;
+        return this == GRANTING || this == ADVANCING;
     }
 
     /** Whether a receive whose wait is over can get an empty response. Otherwise the outcome may free messages for it. */
     boolean endsWaits() {
-        return this != GRANTING && this != RELEASING;
+        return this != GRANTING;
     }
 
     /** Whether a plan has shown that the group has no messages to deliver. */

@@ -205,17 +205,6 @@ public record ReceiveRequest(
         return group.config().settings().get(GroupConfig.TRANSFORM_TAG).length > 0;
     }
 
-    /** Whether the same grant would do for both. An attempt is remembered with its own, and a gate has to see its own. */
-    boolean isLike(ReceiveRequest other) {
-        return max == other.max
-                && maxBytes == other.maxBytes
-                && visibilityMillis.equals(other.visibilityMillis)
-                && attempt.isEmpty()
-                && other.attempt.isEmpty()
-                && gate.isEmpty()
-                && other.gate.isEmpty();
-    }
-
     /** The attempt under which the messages are remembered; empty without a name, or without leases to repeat. */
     Optional<ReceiveAttempt> attemptIn(GroupState of) {
         return visibilityMillis(of) > 0 ? attempt.map(this::digest) : Optional.empty();

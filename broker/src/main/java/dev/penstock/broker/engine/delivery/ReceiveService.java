@@ -9,7 +9,6 @@ import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.DeliveryEvent.Work;
 import dev.penstock.storage.command.Command;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -129,13 +128,6 @@ final class ReceiveService implements AutoCloseable {
         post(new DeliveryEvent.GroupDeleted(group));
     }
 
-    /** Completes when the prefetched messages are released, or cannot be. */
-    CompletableFuture<Void> prepareHandOver() {
-        CompletableFuture<Void> prepared = new CompletableFuture<>();
-        post(new DeliveryEvent.HandingOver(prepared));
-        return prepared;
-    }
-
     private void post(DeliveryEvent event) {
         inbox.add(event);
         LockSupport.unpark(thread);
@@ -212,8 +204,6 @@ final class ReceiveService implements AutoCloseable {
                         respond.grant(),
                         ShortLeases.endedAfter(reading(respond.receive()), respond.grant(), submitter),
                         respond.small());
-            case DeliveryEffect.RespondPrefetched respond ->
-                respondPrefetched(respond.receive(), respond.grant(), respond.small());
             case DeliveryEffect.RespondEmpty respond ->
                 respond.receive().response().complete(ReceiveResult.nothing(state.appliedIndex(), nowNanos));
             case DeliveryEffect.Refuse refuse -> refuse.receive().response().completeExceptionally(refuse.refused());
@@ -221,18 +211,11 @@ final class ReceiveService implements AutoCloseable {
             case DeliveryEffect.Append append ->
                 SharedEntry.submit(append, submitter, this::post, counts.grantedWithAppend());
             case DeliveryEffect.Acknowledge acknowledge -> acknowledge.acks().submitAlone();
-            case DeliveryEffect.Release release -> release(release);
             case DeliveryEffect.Gather gather -> {
                 boolean unused = gather.gathers() ? gathering.add(gather.group()) : gathering.remove(gather.group());
             }
             case DeliveryEffect.Limited limited -> activities.limited(limited.group(), limited.limit());
-            case DeliveryEffect.Complete complete -> complete.future().complete(null);
         }
-    }
-
-    private void respondPrefetched(PendingReceive receive, GrantResponder.Grant grant, boolean small) {
-        counts.prefetchedDelivered().add(grant.granted().offsets().length);
-        responder.read(grant, reading(receive), small);
     }
 
     /** A gate admits only one grant, so its receiver gets an empty response and asks again by itself. */
@@ -245,15 +228,5 @@ final class ReceiveService implements AutoCloseable {
             }
             return waits;
         });
-    }
-
-    private void release(DeliveryEffect.Release release) {
-        List<CompletableFuture<Void>> outcomes = new ArrayList<>();
-        for (GrantResponder.Grant grant : release.grants()) {
-            counts.prefetchedReleased().add(grant.granted().offsets().length);
-            outcomes.add(responder.release(grant.group(), grant.granted()));
-        }
-        CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new))
-                .thenRun(() -> post(new DeliveryEvent.Released(release.waiting())));
     }
 }

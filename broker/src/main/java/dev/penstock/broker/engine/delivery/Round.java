@@ -13,7 +13,6 @@ import java.util.Optional;
  *
  * @param state the group as it was when the round was planned
  * @param served the receives for the first commands, one for each
- * @param expected the receives that are yet to come, for the commands after those
  * @param commands the grants; the last one may be for no receive
  * @param acks these precede the commands in the entry
  * @param small true if the events of the served receives take less time to read than it takes to wake a reader
@@ -23,14 +22,10 @@ record Round(
         GroupState state,
         GroupFilter filter,
         List<PendingReceive> served,
-        List<Expected> expected,
         List<Command> commands,
         List<HeldCommands> acks,
         boolean small,
         long plannedNanos) {
-
-    /** @param small true if its events take less time to read than it takes to wake a reader */
-    record Expected(ReceiveRequest like, Command.Grant command, boolean small) {}
 
     /** Returns the number of requests that the round serves. A receive with acknowledgements counts once. */
     int requests() {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Puts the commands of several callers into one entry of the log, and gives each caller its own replies. The engine gets a
- * round's outcome before its acknowledgements get theirs, so it has the prefetched grants when the next receives come.
+ * round's outcome before its acknowledgements get theirs, so the round has ended for it when the next receives come.
  */
 final class SharedEntry {
 

@@ -33,7 +33,6 @@ final class WaitingGroup {
 
     final String name;
     final Linger linger = new Linger();
-    final PrefetchPolicy prefetchPolicy;
 
     private final Deque<PendingReceive> receives = new ArrayDeque<>();
     private final List<HeldCommands> acks = new ArrayList<>();
@@ -56,8 +55,7 @@ final class WaitingGroup {
     private long joinedNanos;
     private long busyUntilNanos;
 
-    WaitingGroup(String name, PrefetchPolicy prefetchPolicy, long nowNanos) {
-        this.prefetchPolicy = prefetchPolicy;
+    WaitingGroup(String name, long nowNanos) {
         this.name = name;
         this.backOffUntilNanos = nowNanos;
         this.joinedNanos = nowNanos - BUSY_NANOS;

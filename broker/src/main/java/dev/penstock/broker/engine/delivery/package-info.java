@@ -9,13 +9,12 @@
  * <p>While a group has exhausted messages, its receives get no empty response. {@code DeadLetterTask} stores these,
  * which wakes the group.
  *
- * <p>Two optimisations stand beside the engine and can be switched off ({@code DeliveryPolicies}): {@code Prefetcher}
- * with its {@code PrefetchPolicy}, and {@code AppendGrants}.
+ * <p>{@code AppendGrants} is an optimisation beside the engine, and can be switched off ({@code DeliveryPolicies}).
  *
  * <p>Ack, nack, release and extend: handler → {@code GroupService} → {@code MessageDelivery} → {@code Acknowledgements}
  * → {@code Proposer} → {@code AcknowledgeHandler}, one result per item. {@code DeadLetterLookup} finds messages that
  * have become dead letters. Acks that come with a receive, or for a busy group, go to the log in the entry of the
- * group's next grants ({@code HeldCommands}, {@code Linger}), which may be for receives that are yet to come.
+ * group's next grants ({@code HeldCommands}, {@code Linger}).
  */
 @NullMarked
 package dev.penstock.broker.engine.delivery;

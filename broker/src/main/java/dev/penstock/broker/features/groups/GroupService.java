@@ -348,11 +348,6 @@ public final class GroupService implements AutoCloseable {
         return delivery.releaseMessages(received);
     }
 
-    /** See {@link MessageDelivery#prepareHandOver}. */
-    public CompletableFuture<Void> prepareHandOver() {
-        return delivery.prepareHandOver();
-    }
-
     public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts) {
         return delivery.ack(group, receipts);
     }

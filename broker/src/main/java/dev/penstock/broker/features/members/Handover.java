@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.members;
 
 import dev.penstock.broker.engine.sinks.SinkTask;
-import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.raft.RaftNode;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -13,12 +12,11 @@ import java.util.concurrent.TimeUnit;
  *
  * @param patienceMillis longest wait for that
  */
-public record Handover(RaftNode raft, GroupService groups, SinkTask sinks, long patienceMillis) {
+public record Handover(RaftNode raft, SinkTask sinks, long patienceMillis) {
 
     /** Never fails. */
     public CompletableFuture<Void> prepare() {
-        return CompletableFuture.allOf(sinks.drain(), groups.prepareHandOver())
-                .completeOnTimeout(null, patienceMillis, TimeUnit.MILLISECONDS);
+        return sinks.drain().completeOnTimeout(null, patienceMillis, TimeUnit.MILLISECONDS);
     }
 
     /** False if none of these nodes took over. */

@@ -186,11 +186,6 @@ enum Metric {
             "Messages that failed for the last time and are not yet stored as dead letters.",
             "group"),
     GROUP_DEAD_LETTERS("penstock_group_dead_letters", Type.GAUGE, "Dead letters that the group keeps.", "group"),
-    PREFETCHED(
-            "penstock_prefetched_messages_total",
-            Type.COUNTER,
-            "Messages that this node leased before a receive came. Outcome: delivered, or released if none came.",
-            "outcome"),
     GRANTED_WITH_APPEND(
             "penstock_granted_with_append_messages_total",
             Type.COUNTER,

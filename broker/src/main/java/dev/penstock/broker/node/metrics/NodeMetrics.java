@@ -146,14 +146,6 @@ public final class NodeMetrics implements AutoCloseable {
         counter(Metric.HTTP_TLS_RELOADS, Tags.empty(), metrics -> metrics.http.tlsReloadFailures());
         counter(Metric.HTTP_GIVEN_BACK, Tags.empty(), metrics -> metrics.http.answersGivenBack());
         counter(
-                Metric.PREFETCHED,
-                Tags.of("outcome", "delivered"),
-                metrics -> metrics.policies.prefetchedDelivered().sum());
-        counter(
-                Metric.PREFETCHED,
-                Tags.of("outcome", "released"),
-                metrics -> metrics.policies.prefetchedReleased().sum());
-        counter(
                 Metric.GRANTED_WITH_APPEND,
                 Tags.empty(),
                 metrics -> metrics.policies.grantedWithAppend().sum());

@@ -72,7 +72,7 @@ class AppendGrantsTest {
 
     @Test
     void shouldServeThemInTheNextEntryIfThePolicyIsOff() {
-        stepped = stepped(new DeliveryPolicies(true, false));
+        stepped = stepped(new DeliveryPolicies(false));
         CompletableFuture<ReceiveResult> waiting = waitIn("a");
 
         assertThat(append(events.next(Events.ORDERS, "{}"))).isCompleted();

@@ -15,11 +15,11 @@ class DeliveryEngineTest {
         "ADVANCING, GRANTING",
         "GRANTING, CAUGHT_UP",
         "READY, GRANTING",
-        "LINGERING, RELEASING"
+        "LINGERING, GRANTING"
     })
     void shouldRefuseATransitionThatTheTableLacks(Phase from, Phase to) {
         GroupsByPhase groups = new GroupsByPhase(new BatchCache(1 << 20), 0);
-        WaitingGroup group = groups.open("orders", () -> PrefetchPolicy.NEVER, 0);
+        WaitingGroup group = groups.open("orders", 0);
         groups.moveTo(group, from);
 
         assertThatThrownBy(() -> groups.moveTo(group, to))

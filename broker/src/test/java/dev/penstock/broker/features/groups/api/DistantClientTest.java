@@ -70,7 +70,7 @@ class DistantClientTest {
 
     @Test
     void shouldLeaseFourBatchesForQuickHandlersAndReleaseThemAtTheEnd() throws Exception {
-        // given: the leader does not prefetch for leases this long
+        // given: no lease ends during the test
         groups.service
                 .update(
                         "orders",

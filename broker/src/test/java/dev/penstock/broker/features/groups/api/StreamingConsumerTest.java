@@ -38,7 +38,7 @@ class StreamingConsumerTest {
     void start() throws Exception {
         node = TestNode.start("n1", groups);
         node.leader.leads("n1");
-        // The leader does not prefetch for leases this long.
+        // No lease ends during a test.
         groups.service
                 .update(
                         "orders",
