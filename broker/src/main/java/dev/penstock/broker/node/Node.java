@@ -88,7 +88,7 @@ public final class Node implements AutoCloseable {
     private final Function<Path, DiskGuard.Probe> freeSpace;
     private final CompletableFuture<StartRefused> end = new CompletableFuture<>();
     private @Nullable RaftNode raft;
-    private @Nullable NodeHttp http;
+    private volatile @Nullable NodeHttp http;
 
     private Node(
             NodeConfig config,
@@ -396,6 +396,10 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         if (closing.compareAndSet(false, true)) {
+            if (http != null) {
+                // The port stays open for some seconds, in which live streams would get no events.
+                http.contact.stop();
+            }
             open.close();
         }
     }

@@ -41,6 +41,7 @@ import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.route.CorsRules;
 import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.LeaderCall;
+import dev.penstock.broker.http.route.LeaderContact;
 import dev.penstock.broker.http.route.LeaderForward;
 import dev.penstock.broker.http.route.NewClusterGate;
 import dev.penstock.broker.http.route.OwnRequests;
@@ -73,6 +74,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,8 +88,10 @@ final class NodeHttp implements AutoCloseable {
     private final ReaderPool readers;
     private final HttpServer server;
     final OwnRequests own;
+    final LeaderContact contact;
 
-    private NodeHttp(ReaderPool readers, OwnRequests own, HttpServer server) {
+    private NodeHttp(ReaderPool readers, OwnRequests own, LeaderContact contact, HttpServer server) {
+        this.contact = contact;
         this.own = own;
         this.readers = readers;
         this.server = server;
@@ -98,9 +102,12 @@ final class NodeHttp implements AutoCloseable {
             throws IOException {
         HttpLimits limits = NodeSettings.http(config, network.files());
         ReaderPool readers = new ReaderPool(ReaderPool.DEFAULT_THREADS, network.counters());
+        LeaderContact contact = new LeaderContact(
+                services.ports, Duration.ofMillis(config.timeouts().electionMinMillis()), limits.leaderWait());
         LeaderForward forward = new LeaderForward(
                 config.node().id(),
                 services.ports,
+                contact,
                 network.urls()::of,
                 network.client(),
                 new FollowerReads(services.ports, services.events, readers),
@@ -112,7 +119,7 @@ final class NodeHttp implements AutoCloseable {
         ViewFilter view = new ViewFilter(new WebhookGuard(services.groups.appliedState()));
         NewClusterGate gate =
                 new NewClusterGate(services.ports, services.ports, services::formedAtLevel, NewClusterGate.MAX_WAIT);
-        CurrentReads current = new CurrentReads(services.keyCatchUp);
+        CurrentReads current = new CurrentReads(services.keyCatchUp, contact);
         WrongNames wrongNames = new WrongNames(services.ports, readers);
         Router router = new Router(
                 routes(config, network, services, tokens, readers, current, wrongNames).stream()
@@ -146,6 +153,7 @@ final class NodeHttp implements AutoCloseable {
             return new NodeHttp(
                     readers,
                     new OwnRequests(router, network.loops()),
+                    contact,
                     HttpServer.start(
                             network.loops(),
                             bind,
@@ -216,7 +224,7 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(MemberRoutes.of(services.members, services.upgrade));
-        routes.addAll(HealthRoutes.of(services.report.health(), services.report));
+        routes.addAll(HealthRoutes.of(services.report.health(), services.report, current.contact()));
         routes.add(
                 HealthRoutes.metrics(services.metrics::scrape, config.metrics().isPublic(), readers));
         routes.addAll(
@@ -252,8 +260,14 @@ final class NodeHttp implements AutoCloseable {
         Cursors cursors = new Cursors(
                 groups, services.backfills, cluster, new SourceTables(services.sources)::find, services.audit);
         network.handlers().add(Cursors.PATH, cursors::respond);
-        routes.addAll(
-                PulseRoutes.of(services.events::read, services.ports, readers, cursors, network.counters(), stream));
+        routes.addAll(PulseRoutes.of(
+                services.events::read,
+                services.ports,
+                current.contact(),
+                readers,
+                cursors,
+                network.counters(),
+                stream));
         return OpenApiRoutes.addedTo(routes, readers);
     }
 

@@ -4,7 +4,9 @@ import dev.penstock.base.alerts.Alert;
 import dev.penstock.base.alerts.AlertList;
 import dev.penstock.base.alerts.Severity;
 import dev.penstock.base.alerts.Subject;
+import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.status.Statuses;
+import dev.penstock.broker.features.health.ClusterDescription;
 import dev.penstock.broker.features.health.NodeHealth;
 import dev.penstock.storage.model.Failure;
 import java.util.List;
@@ -12,11 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A node that is ready, with alerts and a lost slot that never change. */
-final class FixedHealth implements NodeHealth {
+/** A node that is ready if it knows a leader, with alerts and a lost slot that never change. */
+record FixedHealth(LeaderView leaders) implements NodeHealth {
     @Override
     public CompletableFuture<Health> ready() {
-        return CompletableFuture.completedFuture(new Health(List.of(new Check("leader", true, "ok", "n1 leads"))));
+        Check leader = leaders.leadership()
+                .leader()
+                .map(id -> new Check("leader", true, "ok", id + " leads"))
+                .orElse(new Check("leader", false, ClusterDescription.NOT_LED, "no leader is known"));
+        return CompletableFuture.completedFuture(new Health(List.of(leader)));
     }
 
     @Override

@@ -63,6 +63,7 @@ import dev.penstock.broker.http.peer.PeerTls;
 import dev.penstock.broker.http.route.CorsRules;
 import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.LeaderCall;
+import dev.penstock.broker.http.route.LeaderContact;
 import dev.penstock.broker.http.route.LeaderForward;
 import dev.penstock.broker.http.route.ProblemForm;
 import dev.penstock.broker.http.route.ReaderPool;
@@ -100,6 +101,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -149,6 +151,7 @@ public final class TestNode implements AutoCloseable {
     public final String id;
     public final InMemoryGroups groups;
     public final FakeLeader leader = new FakeLeader();
+    public final LeaderContact contact;
     public final FakeLog log = new FakeLog();
     /** Log of the keys only. */
     public final LocalLog keyLog = new LocalLog();
@@ -260,6 +263,7 @@ public final class TestNode implements AutoCloseable {
             throws IOException {
         this.counters = counters;
         this.readers = new ReaderPool(2, counters);
+        this.contact = new LeaderContact(leader, Duration.ofSeconds(1), limits.leaderWait());
         this.id = id;
         this.groups = groups;
         stored = groups.log;
@@ -291,7 +295,8 @@ public final class TestNode implements AutoCloseable {
         Optional<MasterKey> masterKey = Optional.of(new MasterKey("a master key of the test cluster, long enough"));
         DefaultStream main = new DefaultStream(stored, Optional.of("main"));
         KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
-        CurrentReads current = new CurrentReads(new KeyCatchUp(ring, keyLog, leader, node -> appliedBy.apply(node)));
+        CurrentReads current =
+                new CurrentReads(new KeyCatchUp(ring, keyLog, leader, node -> appliedBy.apply(node)), contact);
         ApiRoutes.Ports ports = new ApiRoutes.Ports(
                 service,
                 new SettingCodec(log, masterKey),
@@ -332,7 +337,7 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(trail, () -> peers, peerClient, peerHandlers));
         routes.addAll(MemberRoutes.of(memberControl, () -> upgrade));
-        routes.addAll(HealthRoutes.of(new FixedHealth(), new FixedCluster()));
+        routes.addAll(HealthRoutes.of(new FixedHealth(leader), new FixedCluster(), contact));
         routes.add(HealthRoutes.metrics(() -> "penstock_up 1\n", false, readers));
         routes.addAll(
                 BackupRoutes.of(exports, Optional::empty, () -> CompletableFuture.completedFuture(false), readers));
@@ -383,10 +388,11 @@ public final class TestNode implements AutoCloseable {
                 new LeaderCall.Ports(stored, node -> Optional.empty(), peerClient),
                 (source, schema, table) -> Optional.empty(),
                 trail);
-        routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, counters, main));
+        routes.addAll(PulseRoutes.of(storedEvents::read, stored, contact, readers, cursors, counters, main));
         LeaderForward forward = new LeaderForward(
                 id,
                 leader,
+                contact,
                 node -> Optional.ofNullable(peers.get(node)),
                 peerClient,
                 new FollowerReads(stored, storedEvents, readers),

@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.auth;
 
+import dev.penstock.base.net.Ignored;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
@@ -29,11 +30,15 @@ public final class KeyCatchUp {
 
     private record KeyWaiter(long index, CompletableFuture<Boolean> known) {}
 
+    /** A call to a leader for its applied index. */
+    private record Question(String leader, CompletableFuture<Long> index) {}
+
     private final KeyRing ring;
     private final AppliedState state;
     private final LeaderView leaders;
     private final Function<String, CompletableFuture<Long>> appliedBy;
     private final Set<KeyWaiter> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<Question> questions = ConcurrentHashMap.newKeySet();
     private final AtomicLong heard = new AtomicLong(-1);
     private long askedNanos = System.nanoTime() - PAUSE_NANOS;
     private @Nullable CompletableFuture<Boolean> next;
@@ -48,6 +53,7 @@ public final class KeyCatchUp {
         this.state = state;
         this.leaders = leaders;
         this.appliedBy = appliedBy;
+        leaders.onChange(() -> questions.forEach(this::askSuccessor));
         state.onApplied(new AppliedState.Listener() {
             @Override
             public void applied(ApplyResult applied) {
@@ -130,8 +136,27 @@ public final class KeyCatchUp {
             return CompletableFuture.completedFuture(true);
         }
         Optional<String> leader = leaders.leadership().leader();
-        return leader.isEmpty()
-                ? CompletableFuture.completedFuture(false)
-                : appliedBy.apply(leader.get()).thenCompose(this::reaches);
+        if (leader.isEmpty()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        Question question =
+                new Question(leader.get(), appliedBy.apply(leader.get()).copy());
+        questions.add(question);
+        askSuccessor(question);
+        return question.index
+                .whenComplete((index, failure) -> questions.remove(question))
+                .thenCompose(this::reaches);
+    }
+
+    /** A leader that has vanished never responds, so its successor is asked as soon as there is one. */
+    private void askSuccessor(Question question) {
+        LeaderView.Leadership now = leaders.leadership();
+        if (now.leads()) {
+            question.index.complete(appliedIndex());
+        } else if (now.role() != LeaderView.Role.LEADER) {
+            now.leader()
+                    .filter(leader -> !leader.equals(question.leader))
+                    .ifPresent(leader -> Ignored.outcome(appliedBy.apply(leader).thenAccept(question.index::complete)));
+        }
     }
 }

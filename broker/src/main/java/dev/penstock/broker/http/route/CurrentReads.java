@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Keeps a node from answering that something does not exist, only because it has not applied it yet. What a node finds in its own
  * copy is final, and costs no call to the leader. Thread-safe, never blocks.
  */
-public record CurrentReads(KeyCatchUp catchUp) {
+public record CurrentReads(KeyCatchUp catchUp, LeaderContact contact) {
 
     /** Marks a response that may lack the newest events. */
     public static final String BEHIND = "Penstock-May-Be-Behind";

@@ -10,17 +10,19 @@ import java.util.concurrent.TimeUnit;
 /**
  * Requests for server-sent events, or a WebSocket, while a node cannot serve them. A browser's {@code EventSource} ends for
  * good at any status but 200, and Prisma Pulse's client at any but 101. So the request is retried here, and finally gets that
- * without events, after which the client reconnects. Stateless.
+ * without events, after which the client reconnects. Thread-safe.
  */
 final class EventSources {
 
     private static final long AGAIN_MILLIS = 100;
 
     private final Duration patience;
+    private final LeaderContact contact;
 
     /** @param patience how long a request is held */
-    EventSources(Duration patience) {
+    EventSources(Duration patience, LeaderContact contact) {
         this.patience = patience;
+        this.contact = contact;
     }
 
     private static boolean isOne(RequestHead head) {
@@ -33,9 +35,10 @@ final class EventSources {
         return response.status() == 503 && (isOne(head) || WebSocketHandshake.isAsked(head));
     }
 
-    /** Tries again after a moment; false if the request was held long enough. */
+    /** Tries again after a moment; false if the request was held long enough, or if the client should try another node. */
     boolean holds(Exchange exchange, Runnable again) {
-        if (exchange.abandoned() || System.nanoTime() - exchange.startNanos() > patience.toNanos()) {
+        boolean mustMove = isOne(exchange.request().head()) ? contact.isLost() : contact.isStopping();
+        if (mustMove || exchange.abandoned() || System.nanoTime() - exchange.startNanos() > patience.toNanos()) {
             return false;
         }
         Ignored.outcome(exchange.executor().schedule(again, AGAIN_MILLIS, TimeUnit.MILLISECONDS));

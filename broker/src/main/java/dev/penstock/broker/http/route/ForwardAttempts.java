@@ -114,7 +114,7 @@ final class ForwardAttempts {
             }
             Throwable cause = Router.cause(thrown);
             boolean unknown = LeaderForward.isUnknown(cause);
-            if (LeaderForward.needsLeader(cause) || (unknown && route.repeat() == Route.Repeat.SAFE)) {
+            if (LeaderForward.needsLeader(cause) || (unknown && route.repeat().allows(exchange))) {
                 onLoop(() -> again(unknown));
             } else {
                 result.completeExceptionally(cause);
@@ -214,7 +214,7 @@ final class ForwardAttempts {
     }
 
     private void retryOrFail(boolean unknown) {
-        if (unknown && route.repeat() == Route.Repeat.NEVER) {
+        if (unknown && !route.repeat().allows(exchange)) {
             result.completeExceptionally(new HttpFailure(
                     ErrorCode.OUTCOME_UNKNOWN, "the leader was lost before it answered; repeat the request"));
             return;
@@ -239,7 +239,7 @@ final class ForwardAttempts {
             return;
         }
         waiting = true;
-        if (System.nanoTime() - heldUntilNanos >= 0) {
+        if (System.nanoTime() - heldUntilNanos >= 0 || isBetterServedElsewhere()) {
             deadline();
             return;
         }
@@ -255,7 +255,18 @@ final class ForwardAttempts {
                         TimeUnit.MILLISECONDS));
     }
 
-    /** Runs on a thread of the adapter. */
+    /**
+     * A client that names its attempt repeats it at another node for as long as it takes. Other clients are held, because an AWS SDK
+     * uses up its retries in less time than an election takes.
+     */
+    private boolean isBetterServedElsewhere() {
+        return route.repeat() == Route.Repeat.WITH_ATTEMPT
+                && exchange.request().headers().first(Route.ATTEMPT_ID).isPresent()
+                && forward.contact().isLost()
+                && forward.leadership().leader().isEmpty();
+    }
+
+    /** Runs on any thread. */
     void leadershipChanged() {
         onLoop(() -> {
             if (result.isDone()) {
@@ -270,7 +281,7 @@ final class ForwardAttempts {
                     || forward.remoteLeader(now)
                             .filter(leader -> !leader.equals(sentTo))
                             .isPresent();
-            if (sent != null && elsewhere) {
+            if (sent != null && (elsewhere || isBetterServedElsewhere())) {
                 // The old leader may have failed: its response, if one arrives, is refused as unused.
                 CompletableFuture<PeerResponse> old = sent;
                 attempt++;

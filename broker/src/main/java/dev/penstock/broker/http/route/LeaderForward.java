@@ -34,6 +34,7 @@ public final class LeaderForward {
 
     private final String nodeId;
     private final LeaderView leaders;
+    private final LeaderContact contact;
     private final Function<String, Optional<URI>> addresses;
     private final PeerClient peers;
     private final LocalEvents events;
@@ -50,6 +51,7 @@ public final class LeaderForward {
     public LeaderForward(
             String nodeId,
             LeaderView leaders,
+            LeaderContact contact,
             Function<String, Optional<URI>> addresses,
             PeerClient peers,
             LocalEvents events,
@@ -57,6 +59,7 @@ public final class LeaderForward {
             LongSupplier clock) {
         this.nodeId = nodeId;
         this.leaders = leaders;
+        this.contact = contact;
         this.addresses = addresses;
         this.peers = peers;
         this.events = events;
@@ -64,6 +67,7 @@ public final class LeaderForward {
         this.clock = clock;
         this.nodeHeaders = new NodeHeaders(nodeId, leaders);
         leaders.onChange(() -> open.forEach(ForwardAttempts::leadershipChanged));
+        contact.onLoss(() -> open.forEach(ForwardAttempts::leadershipChanged));
     }
 
     void serve(Router forwardedTo) {
@@ -81,6 +85,10 @@ public final class LeaderForward {
 
     ResponseMemory responseMemory() {
         return counters.responseMemory();
+    }
+
+    LeaderContact contact() {
+        return contact;
     }
 
     LocalEvents events() {

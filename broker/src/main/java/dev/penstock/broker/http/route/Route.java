@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.broker.http.Headers;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,12 @@ public record Route(
         Optional<Contract> contract,
         Explanation explanation) {
 
+    /** The header field with the attempt of a receive. */
+    public static final String ATTEMPT_ID = "Penstock-Attempt-Id";
+
+    /** AWS SDKs send this header field with every request, and keep its value when they retry. */
+    public static final String SDK_INVOCATION_ID = "amz-sdk-invocation-id";
+
     /** The node that handles a request. */
     public enum Placement {
         /** The node that received it. */
@@ -46,7 +53,20 @@ public record Route(
         /** Applied twice it does the same as once. */
         SAFE,
         /** Only the client may repeat it. */
-        NEVER
+        NEVER,
+        /** A receive. If its header names an attempt, a repetition gets the messages of the original. */
+        WITH_ATTEMPT;
+
+        boolean allows(Exchange exchange) {
+            Headers headers = exchange.request().headers();
+            return switch (this) {
+                case SAFE -> true;
+                case NEVER -> false;
+                case WITH_ATTEMPT ->
+                    headers.first(ATTEMPT_ID).isPresent()
+                            || headers.first(SDK_INVOCATION_ID).isPresent();
+            };
+        }
     }
 
     /** The limit that applies to the body. */

@@ -79,7 +79,7 @@ public final class Router implements RequestHandler {
         this.counters = counters;
         this.audit = new RouteAudit(authenticator, trail, counters);
         this.cors = cors;
-        this.eventSources = new EventSources(limits.leaderWait());
+        this.eventSources = new EventSources(limits.leaderWait(), forward.contact());
         this.revocations = new Revocations(authenticator);
         this.observer = observer;
         forward.serve(this);

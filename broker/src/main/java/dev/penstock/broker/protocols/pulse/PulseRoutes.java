@@ -16,6 +16,7 @@ import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.LeaderContact;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.storage.machine.MachineView;
@@ -45,6 +46,7 @@ public final class PulseRoutes {
     public static List<Route> of(
             EventPages pages,
             AppliedState state,
+            LeaderContact contact,
             ReaderPool readers,
             Cursors cursors,
             HttpCounters counters,
@@ -54,6 +56,7 @@ public final class PulseRoutes {
                         pages,
                         state,
                         new StreamGrowth(state),
+                        contact,
                         readers,
                         cursors,
                         counters,
@@ -72,6 +75,9 @@ public final class PulseRoutes {
             Response refusal = new PulseForm()
                     .render(HttpFailure.invalid("expected version 13 of the WebSocket protocol"), exchange.requestId());
             return CompletableFuture.completedFuture(refusal.with("Sec-WebSocket-Version", "13"));
+        }
+        if (ports.contact().isLostForLong()) {
+            return CompletableFuture.failedFuture(ports.contact().refusal());
         }
         return ports.readers()
                 .read(() -> subscribe(exchange, mayBeNamed))

@@ -18,6 +18,7 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Pieces;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.WebSocketHandshake;
+import dev.penstock.broker.http.route.LeaderContact;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
@@ -37,7 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client's way along the log: reads events, and keeps the cursor of a named stream. It begins where the log ended at the
- * handshake, or at the cursor. While there is no leader it goes on reading; the cursor follows later. Thread-safe.
+ * handshake, or at the cursor. It stays through an election, because a stream without a name misses what is committed while it reconnects.
+ * The cursor follows later. Thread-safe.
  */
 final class PulseStream implements Response.Feed, Response.Listener {
 
@@ -68,6 +70,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
             EventPages pages,
             AppliedState state,
             StreamGrowth growth,
+            LeaderContact contact,
             ReaderPool readers,
             Cursors cursors,
             HttpCounters counters,
@@ -200,7 +203,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
             closeCode = REPLACED;
             return CompletableFuture.completedFuture(List.of());
         }
-        if (ports.state().isFallingBehind()) {
+        if (ports.state().isFallingBehind() || ports.contact().isLostForLong()) {
             return CompletableFuture.completedFuture(List.of());
         }
         if (next < 0) {

@@ -185,6 +185,7 @@ class PulseStreamTest extends OnTestNode {
                 node.storedEvents::read,
                 node.groups.log,
                 new StreamGrowth(node.groups.log),
+                node.contact,
                 node.readers,
                 node.cursors,
                 node.counters,
@@ -280,6 +281,31 @@ class PulseStreamTest extends OnTestNode {
             impatient.leader.leaderless();
             Received client = new Received();
             connect(impatient, "Bearer NEW.secret", client, "", "");
+
+            assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+        }
+    }
+
+    @Test
+    void shouldHaveTheClientComeAgainWhenItsNodeStops() throws Exception {
+        Received client = new Received();
+        connect(client, "", "");
+
+        node.contact.stop();
+
+        assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+        Received next = new Received();
+        connect(next, "", "");
+        assertThat(next.closed.get(10, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+    }
+
+    @Test
+    void shouldHaveTheClientComeAgainWhenItsNodeStaysWithoutALeader() throws Exception {
+        try (TestNode impatient = TestNode.start(HttpLimits.defaults().withLeaderWait(Duration.ofMillis(200)))) {
+            Received client = new Received();
+            connect(impatient, TestNode.ADMIN, client, "", "");
+
+            impatient.leader.leaderless();
 
             assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
         }

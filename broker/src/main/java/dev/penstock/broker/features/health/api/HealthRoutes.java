@@ -2,7 +2,9 @@ package dev.penstock.broker.features.health.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.status.ClusterReport;
+import dev.penstock.broker.features.health.ClusterDescription;
 import dev.penstock.broker.features.health.NodeHealth;
+import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
@@ -13,10 +15,13 @@ import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.bind.Words;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.Exchange;
+import dev.penstock.broker.http.route.LeaderContact;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.storage.model.Failure;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +66,7 @@ public final class HealthRoutes {
     private HealthRoutes() {}
 
     /** The probes bind nothing, because they accept any query. */
-    public static List<Route> of(NodeHealth health, ClusterReport cluster) {
+    public static List<Route> of(NodeHealth health, ClusterReport cluster, LeaderContact contact) {
         Access ownAlerts =
                 Access.any("the list leaves out what the key does not cover", Scope.MONITOR, Scope.CONSUME, Scope.READ);
         Response live = Response.text(200, Response.JSON, "{\"status\":\"ok\"}");
@@ -88,10 +93,13 @@ public final class HealthRoutes {
                         .handleUnbound(exchange -> CompletableFuture.completedFuture(live)),
                 Api.NODE
                         .get("/health/ready", Access.open())
-                        .named("ready", "Check that the node can serve requests.")
+                        .named("ready", """
+                                Check that the node can serve requests. With a query such as `grace=2s`, a node that has known no \
+                                leader for less than that time counts as ready, because it holds requests through an election.""")
                         .returns(200, Readiness.class, "The node is ready.")
                         .returns(503, Readiness.class, "The node is not ready. The failed checks say why.")
-                        .handleUnbound(exchange -> health.ready().thenApply(HealthRoutes::readiness)),
+                        .handleUnbound(
+                                exchange -> ready(exchange, health, contact).thenApply(HealthRoutes::readiness)),
                 Api.NODE
                         .get("/health/sources", Access.openInPart())
                         .named("sources", """
@@ -111,6 +119,19 @@ public final class HealthRoutes {
                 .returns(200, "text/plain", String.class, "Metrics in the text format of Prometheus.")
                 .handleUnbound(
                         exchange -> readers.read(scrape).thenApply(text -> Response.text(200, PROMETHEUS, text)));
+    }
+
+    private static CompletableFuture<NodeHealth.Health> ready(
+            Exchange exchange, NodeHealth health, LeaderContact contact) {
+        Optional<Duration> grace = exchange.request()
+                .query("grace")
+                .map(text -> Duration.ofMillis(Durations.parseMillis(text, "'grace'")));
+        return health.ready()
+                .thenApply(found -> grace.isEmpty() || contact.lacksLeaderFor(grace.get())
+                        ? found
+                        : new NodeHealth.Health(found.checks().stream()
+                                .filter(check -> !check.code().equals(ClusterDescription.NOT_LED))
+                                .toList()));
     }
 
     /** Writes a {@link Readiness} by hand, because a node would be ready later if it had to load Jackson's serializers first. */

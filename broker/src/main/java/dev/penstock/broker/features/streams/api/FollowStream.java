@@ -23,6 +23,7 @@ import dev.penstock.broker.http.bind.Range;
 import dev.penstock.broker.http.bind.Words;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.route.LeaderContact;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.storage.codec.Digests;
@@ -45,7 +46,7 @@ import java.util.function.Supplier;
 /**
  * {@code GET /v1/streams/{stream}?after=&live=}: the log after an offset, as this node has it. With {@code live} it
  * does not end: new events are sent as they are appended. A client has one piece of events in memory; the next is read
- * when it has taken that.
+ * when it has taken that. A node that has lost its leader gets no new events, so it sends those that it has and ends the response.
  */
 public final class FollowStream {
 
@@ -121,6 +122,7 @@ public final class FollowStream {
     private final StreamGrowth growth;
     private final StreamEnd end;
     private final ReaderPool readers;
+    private final LeaderContact contact;
     private final Duration heartbeat;
     private final GatherInterval gather = new GatherInterval();
     private final SharedReads shared = new SharedReads(System::nanoTime);
@@ -131,13 +133,16 @@ public final class FollowStream {
             StreamGrowth growth,
             StreamEnd end,
             ReaderPool readers,
+            LeaderContact contact,
             Duration heartbeat) {
         this.pages = pages;
         this.state = state;
         this.growth = growth;
         this.end = end;
         this.readers = readers;
+        this.contact = contact;
         this.heartbeat = heartbeat;
+        contact.onLoss(growth::wakeAll);
     }
 
     /**
@@ -198,13 +203,28 @@ public final class FollowStream {
 
     private CompletableFuture<Page> firstPage(
             Exchange exchange, Reader reader, EventSelector selector, StartPosition start, Duration maxWait) {
-        Supplier<Page> first = () -> readFrom(reader.stream(), start, selector);
+        if (reader.framing() == EventFraming.ONCE) {
+            return readers.readEvents(() -> readFrom(reader.stream(), start, selector));
+        }
+        Supplier<Page> first = () -> live(readFrom(reader.stream(), start, selector));
         if (reader.framing() != EventFraming.LONG_POLL) {
             return readers.readEvents(first);
         }
         long untilNanos = System.nanoTime() + maxWait.toNanos();
         return new EventPoll(growth, readers)
-                .read(exchange, first, next -> read(reader.stream(), next, selector), untilNanos);
+                .read(exchange, first, next -> live(read(reader.stream(), next, selector)), untilNanos);
+    }
+
+    /** Refuses a live reader who would wait in vain at this node. */
+    private Page live(Page page) {
+        if (mustMove(page.events().isEmpty() && page.atEnd())) {
+            throw contact.refusal();
+        }
+        return page;
+    }
+
+    private boolean mustMove(boolean hasAllStoredEvents) {
+        return hasAllStoredEvents ? contact.isLost() : contact.isStopping();
     }
 
     /** Proxies that compress hold events back until a block is full, unless they may not transform the response. */
@@ -333,6 +353,10 @@ public final class FollowStream {
                     .thenCompose(piece -> {
                         next = piece.next();
                         atEnd = piece.atEnd();
+                        if (mustMove(atEnd && !piece.hasEvents())) {
+                            grown.leave();
+                            return CompletableFuture.completedFuture(List.<byte[]>of());
+                        }
                         if (piece.hasEvents() || (atEnd && !reportedEnd && reader.framing() == EventFraming.SSE)) {
                             grown.leave();
                             return CompletableFuture.completedFuture(report(piece));

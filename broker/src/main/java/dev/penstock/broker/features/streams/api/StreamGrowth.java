@@ -34,7 +34,7 @@ public final class StreamGrowth {
         });
     }
 
-    private void wakeAll() {
+    void wakeAll() {
         count.incrementAndGet();
         waiting.forEach(StreamWaiter::wake);
     }

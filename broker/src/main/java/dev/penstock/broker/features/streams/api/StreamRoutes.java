@@ -34,7 +34,8 @@ public record StreamRoutes(
     public List<Route> routes(FilterCheck check, ReaderPool readers, DefaultStream defaultStream, ReplayEnds ends) {
         StreamGrowth growth = new StreamGrowth(state);
         StreamEnd end = new StreamEnd(state, growth, caughtUp);
-        FollowStream follow = new FollowStream(pages, state, growth, end, readers, FollowStream.HEARTBEAT);
+        FollowStream follow =
+                new FollowStream(pages, state, growth, end, readers, current.contact(), FollowStream.HEARTBEAT);
         List<Route> routes = new ArrayList<>(new StreamApi(state, retention, readers, follow, warnings).routes());
         routes.add(new TokenApi(tokens, state, warnings, readers).route());
         routes.addAll(new EventApi(pages, search, state, growth, end, readers, current).routes());

@@ -137,6 +137,22 @@ class KeysOnFollowersTest {
     }
 
     @Test
+    void shouldAskTheNewLeaderWhenTheOldOneIsSilent() throws IOException {
+        follower.appliedBy = node -> {
+            if (node.equals("n1")) {
+                follower.leader.follows("n3");
+                return new CompletableFuture<>();
+            }
+            return CompletableFuture.completedFuture(leader.keyLog.appliedIndex());
+        };
+        try (RawClient client = follower.connect()) {
+            client.send(request(new Issued(1, "nobody", "nothing", List.of(), 0)));
+
+            assertThat(client.response().status()).isEqualTo(401);
+        }
+    }
+
+    @Test
     void shouldLeaveOpenWhatNoLeaderCanTell() throws IOException {
         follower.leader.leaderless();
         try (RawClient client = follower.connect()) {

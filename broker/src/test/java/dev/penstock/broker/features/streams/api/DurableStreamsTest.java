@@ -142,6 +142,7 @@ class DurableStreamsTest extends OnTestNode {
                 growth,
                 new StreamEnd(node.stored, growth, () -> node.caughtUp),
                 node.readers,
+                node.contact,
                 Duration.ofHours(1));
         List<EventFilter> none = List.of(new EventFilter(List.of(), List.of(), "record.id > 3"));
         Response.Feed feed = follow

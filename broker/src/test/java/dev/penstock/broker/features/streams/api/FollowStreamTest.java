@@ -270,6 +270,7 @@ class FollowStreamTest extends OnTestNode {
                 growth,
                 new StreamEnd(node.log, growth, () -> node.caughtUp),
                 node.readers,
+                node.contact,
                 Duration.ofMillis(1));
 
         assertThat(follow.new Following(reader(EventFilter.ALL), 0, true, Runnable::run)
@@ -291,6 +292,7 @@ class FollowStreamTest extends OnTestNode {
                 growth,
                 new StreamEnd(node.stored, growth, () -> node.caughtUp),
                 node.readers,
+                node.contact,
                 Duration.ofMillis(1));
         EventFilter none = new EventFilter(List.of(), List.of(), "record.id > 3");
         Response.Feed feed = follow.new Following(reader(none), 0, true, Runnable::run);

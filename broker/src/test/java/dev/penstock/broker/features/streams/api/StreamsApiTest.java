@@ -227,6 +227,16 @@ class StreamsApiTest extends OnTestNode {
         assertThat(metrics.header("content-type")).startsWith("text/plain; version=0.0.4");
     }
 
+    @Test
+    void shouldStayReadyWithoutALeaderOnlyForTheGrace() throws IOException {
+        node.leader.leaderless();
+
+        assertThat(get("/health/ready").status()).isEqualTo(503);
+        assertThat(get("/health/ready?grace=1h").status()).isEqualTo(200);
+        assertThat(get("/health/ready?grace=0s").status()).isEqualTo(503);
+        assertThat(get("/health/ready?grace=soon").status()).isEqualTo(400);
+    }
+
     /** Details are Postgres' own text, with names of tables and of the database's user. */
     @Test
     void shouldTellStrangersTheCodeOfASourceAlone() throws IOException {
