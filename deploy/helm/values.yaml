@@ -35,6 +35,9 @@ service:
   port: 7800
   annotations: {}
 
+# The DNS domain of the Kubernetes cluster, by which the load balancer of consumers finds the pods.
+clusterDomain: cluster.local
+
 serviceAccount:
   # true or false. By default the chart creates the account if it has annotations.
   create:

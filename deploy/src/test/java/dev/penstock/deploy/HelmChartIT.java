@@ -53,6 +53,22 @@ class HelmChartIT {
     }
 
     @Test
+    void shouldOfferConsumersTheShippedLoadBalancer() throws Exception {
+        String offered = Release.of(shell, "{}")
+                .object("ConfigMap", "shop-balancer")
+                .requiredAt("/data/haproxy.cfg")
+                .asText();
+
+        String shipped = Files.readString(Path.of("haproxy.cfg"))
+                .replace("bind :7800", "bind 127.0.0.1:7800")
+                .replaceAll(" n(\\d):7800", " shop-$1.shop-nodes.default.svc.cluster.local:7800");
+        assertThat(offered.lines())
+                .containsExactlyInAnyOrderElementsOf(shipped.lines()
+                        .filter(line -> !line.strip().startsWith("#"))
+                        .toList());
+    }
+
+    @Test
     void shouldRestartNoPodIfTheirNumberChanges() throws Exception {
         assertThat(Release.of(shell, "replicas: 7").podTemplate())
                 .isEqualTo(Release.of(shell, "replicas: 1").podTemplate());

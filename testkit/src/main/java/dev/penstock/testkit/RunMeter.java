@@ -36,7 +36,7 @@ public final class RunMeter {
         POSTGRES("Postgres servers", "^\\S*/postgres .*-D"),
         SERVER(
                 "other servers",
-                "^\\S*(redis-server|nats-server|meilisearch|weed|beam\\.smp|nginx)|moto_server|kafka\\.Kafka|search\\."),
+                "^\\S*(redis-server|nats-server|meilisearch|weed|beam\\.smp|nginx|haproxy)|moto_server|kafka\\.Kafka|search\\."),
         JAVA("other JVMs", "^\\S*(java|keytool)\\b"),
         BROWSER("processes of Chromium", "^\\S*chrom"),
         NODE_JS("processes of Node.js", "^(\\S*/)?(node|npm)\\b"),

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the manual from {@code init} with TLS to an SDK behind nginx. Only addresses and paths are replaced. The first two nodes in the
- * configuration of nginx are down.
+ * Follows the manual from {@code init} with TLS to an SDK behind nginx and HAProxy. Only addresses and paths are replaced. The first two nodes in the
+ * configuration of HAProxy are down.
  */
 @Tag("slow")
 class TlsBalancerIT {
@@ -76,13 +76,21 @@ class TlsBalancerIT {
         }
     }
 
-    private String nginxConfiguration(int port, int nodePort) throws IOException {
+    /** Applies the changes of the manual to the shipped file. */
+    private String haproxyConfiguration(int port, int nodePort) throws IOException {
+        return Files.readString(Path.of("../deploy/haproxy.cfg"))
+                .replace("bind :7800", "bind 127.0.0.1:" + port)
+                .replace("default-server ", "default-server check-ssl verify none ")
+                .replaceAll(" n[12]:7800", " 127.0.0.1:" + FreePorts.one())
+                .replace(" n3:7800", " 127.0.0.1:" + nodePort);
+    }
+
+    private String nginxConfiguration(int port, int haproxyPort) throws IOException {
         String temporary = Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
                 .map(kind -> kind + "_temp_path temp_" + kind + ";\n")
                 .collect(Collectors.joining());
         String documented = code(PROXY_PAGE, "nginx with TLS", "nginx")
-                .replaceAll("[ab]\\.example:7800", "127.0.0.1:" + FreePorts.one())
-                .replace("c.example:7800", "127.0.0.1:" + nodePort)
+                .replace("127.0.0.1:7800", "127.0.0.1:" + haproxyPort)
                 .replace("listen 443", "listen 127.0.0.1:" + port)
                 .replace("/etc/nginx/penstock", directory.resolve("proxy").toString());
         return "daemon off; master_process off; pid pid; error_log stderr; events {}\nhttp {\naccess_log off;\n"
@@ -91,19 +99,23 @@ class TlsBalancerIT {
 
     @Test
     void shouldServeTheSdkForJavaThroughNginx() throws Exception {
-        try (Application search = shell("command -v nginx")) {
-            Assumptions.assumeTrue(search.process().waitFor() == 0, "nginx is not installed");
+        try (Application search = shell("command -v nginx; command -v haproxy")) {
+            Assumptions.assumeTrue(search.process().waitFor() == 0, "nginx or haproxy is not installed");
         }
         int nodePort = FreePorts.row(1);
         int port = FreePorts.one();
+        int haproxyPort = FreePorts.one();
         run("penstock init --nodes 127.0.0.1:" + nodePort + " --client-url https://localhost:" + port);
         run(code(PROXY_PAGE, "nginx with TLS", "sh"));
-        Files.writeString(directory.resolve("nginx.conf"), nginxConfiguration(port, nodePort));
+        Files.writeString(directory.resolve("nginx.conf"), nginxConfiguration(port, haproxyPort));
+        Files.writeString(directory.resolve("haproxy.cfg"), haproxyConfiguration(haproxyPort, nodePort));
         Files.writeString(directory.resolve("Probe.java"), PROGRAM);
 
         try (Application node = shell("exec penstock start --config 127.0.0.1/penstock.yaml");
+                Application haproxy = shell("exec haproxy -db -f haproxy.cfg 2>&1");
                 Application nginx = shell("exec nginx -p \"$PWD/\" -c nginx.conf")) {
             node.runUntil(() -> node.printed().contains("/console/"));
+            haproxy.runUntil(() -> haproxy.printed().contains("Server ready/n3 is UP"));
             nginx.runUntil(() -> Files.exists(directory.resolve("pid")));
             try (Application sdk =
                     shell("set -a; . ./client.env\n" + trustStep() + "exec java -XX:TieredStopAtLevel=1 Probe.java")) {

@@ -38,7 +38,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
-/** Runs the configuration without TLS in docs/production/proxy.md in front of a follower. Only its addresses are replaced. */
+/** Runs the configuration without TLS in docs/production/proxy.md with a follower in the place of HAProxy. Only its addresses are replaced. */
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NginxIT {
@@ -80,7 +80,7 @@ class NginxIT {
         String page = Files.readString(PAGE);
         int start = page.lastIndexOf("```nginx\n") + "```nginx\n".length();
         String documented = page.substring(start, page.indexOf("```", start))
-                .replaceAll("[abc]\\.example:7800", "127.0.0.1:" + nodes.follower.port())
+                .replace("127.0.0.1:7800", "127.0.0.1:" + nodes.follower.port())
                 .replace("listen 8080", "listen 127.0.0.1:" + port);
         String temporary = Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
                 .map(kind -> kind + "_temp_path " + kind + ";\n")
