@@ -270,14 +270,16 @@ public sealed interface Command
     }
 
     /**
-     * Grant for a receive that its client may repeat: {@link RepeatAttempt} then returns the same leases.
+     * Grant for a receive that its client may repeat: {@link RepeatAttempt} then returns the same leases. From feature level 11 on, it is refused
+     * as not available while the attempt can be repeated.
      * Repeated: refused like {@link Grant}.
      */
     record GrantAttempt(ReceiveAttempt attempt, Grant grant) implements Command {}
 
     /**
-     * Returns the messages of an attempt of the last five minutes with the same leases, and extends these. Refused as
-     * not available if one of the messages was acknowledged, released, extended or expired since.
+     * Returns the messages that an attempt of the last five minutes still leases, with the same leases, and extends these. Refused as
+     * not available if there is none, or if one of its receipts was used to acknowledge, nack or extend. An attempt from below feature level 11 is
+     * also refused if any of its leases has ended.
      * Repeated: returns the same messages with a later deadline.
      *
      * @param visibilityMillis visibility timeout from this entry's stamp on; at least 1

@@ -45,6 +45,8 @@ public sealed interface Reply {
     /**
      * Message {@code i} of the grant (fresh and retried ones merged, by rising offset) has the lease (leaseIndex, i +
      * firstOrdinal).
+     *
+     * @param deliveries 0 for a message that a repeated attempt has lost since its grant
      */
     record Granted(
             long leaseIndex,

@@ -30,11 +30,13 @@ final class AcknowledgeHandler {
     private final MachineState state;
     private final UnsettledMessages messages;
     private final LeasedRanges ranges;
+    private final OpenAttempts attempts;
 
-    AcknowledgeHandler(MachineState state, UnsettledMessages messages, LeasedRanges ranges) {
+    AcknowledgeHandler(MachineState state, UnsettledMessages messages, LeasedRanges ranges, OpenAttempts attempts) {
         this.state = state;
         this.messages = messages;
         this.ranges = ranges;
+        this.attempts = attempts;
     }
 
     @FunctionalInterface
@@ -43,6 +45,7 @@ final class AcknowledgeHandler {
     }
 
     Reply ack(ApplyContext entry, Command.Ack c) {
+        answered(entry, c.groupId(), c.generation(), c.leases());
         return each(entry, c.groupId(), c.generation(), c.leases(), /* isAck= */ true, this::ackOne);
     }
 
@@ -61,6 +64,7 @@ final class AcknowledgeHandler {
         if (c.delayMillis() < 0 || c.delayMillis() > GrantHandler.MAX_DELAY_MILLIS) {
             return Refusal.malformed("expected a delay of 0 to " + GrantHandler.MAX_DELAY_MILLIS + " ms");
         }
+        answered(entry, c.groupId(), c.generation(), c.leases());
         return each(
                 entry,
                 c.groupId(),
@@ -89,6 +93,7 @@ final class AcknowledgeHandler {
         if (c.visibilityMillis() < 0 || c.visibilityMillis() > GrantHandler.MAX_DELAY_MILLIS) {
             return Refusal.malformed("expected a visibility timeout of 0 to " + GrantHandler.MAX_DELAY_MILLIS + " ms");
         }
+        answered(entry, c.groupId(), c.generation(), c.leases());
         return each(
                 entry,
                 c.groupId(),
@@ -131,6 +136,14 @@ final class AcknowledgeHandler {
         // The message may have held the last place in flight.
         entry.freedGroups.add(group.id);
         return new Reply.Done();
+    }
+
+    /** Only a client acknowledges, nacks or extends. The leader also releases and rejects what it leaves out of a response. */
+    private void answered(ApplyContext entry, int groupId, long generation, List<LeaseRef> leases) {
+        Group group = state.group(groupId);
+        if (group != null && group.generation == generation) {
+            attempts.answered(entry, leases);
+        }
     }
 
     private Reply each(ApplyContext entry, int groupId, long generation, List<LeaseRef> leases, Item item) {

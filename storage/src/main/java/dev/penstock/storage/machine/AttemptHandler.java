@@ -5,66 +5,55 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Granted;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
-import dev.penstock.storage.model.LeaseRef;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.ReceiveAttempt;
-import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
-import dev.penstock.storage.table.RecentTable.Recent;
+import dev.penstock.storage.table.AttemptTable.OpenAttempt;
 import dev.penstock.storage.table.UnsettledTable.Stored;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
-/**
- * Grants and repeats receives with an attempt id. Stores per attempt: lease index, first ordinal, deadline, then the
- * offsets. An attempt is valid while all its messages have these leases with that deadline.
- */
+/** Grants and repeats receives with an attempt id. A repetition has those messages that the attempt still leases. */
 final class AttemptHandler {
-
-    private static final int LEASE_INDEX = 0;
-    private static final int FIRST_ORDINAL = 1;
-    private static final int DEADLINE = 2;
-    private static final int OFFSETS = 3;
-
-    /** Number of attempts to forget with each new one, itself included. */
-    private static final int FORGOTTEN = 4;
 
     private final MachineState state;
     private final UnsettledMessages messages;
     private final GrantHandler grants;
-    private final DeduplicationWindow recent;
+    private final OpenAttempts open;
+    private final RecentAttempts recent;
 
-    AttemptHandler(MachineState state, UnsettledMessages messages, GrantHandler grants, DeduplicationWindow recent) {
+    AttemptHandler(
+            MachineState state,
+            UnsettledMessages messages,
+            GrantHandler grants,
+            OpenAttempts open,
+            RecentAttempts recent) {
         this.state = state;
         this.messages = messages;
         this.grants = grants;
+        this.open = open;
         this.recent = recent;
     }
 
     Reply grant(ApplyContext entry, Command.GrantAttempt c) {
-        Reply reply = grants.grant(entry, c.grant());
-        if (reply instanceof Granted granted
-                && granted.offsets().length > 0
-                && c.grant().visibilityMillis() > 0) {
-            remember(
-                    entry,
-                    c.attempt(),
-                    recent.find(entry, c.attempt().high(), c.attempt().low()),
-                    granted);
-            recent.forget(entry, FORGOTTEN);
+        Command.Grant grant = c.grant();
+        OpenAttempt before = open.find(c.attempt());
+        if (before != null && isRepeatable(entry, before, grant.groupId(), grant.generation())) {
+            // The leader has planned without the earlier grant, whose messages would wait for their leases to end.
+            entry.refusedGrants.add(grant.groupId());
+            return new Rejected(Rejection.NOT_AVAILABLE, "expected an attempt that has no messages yet");
+        }
+        Reply reply = grants.grant(entry, grant);
+        if (reply instanceof Granted granted && granted.offsets().length > 0 && grant.visibilityMillis() > 0) {
+            if (state.counters().supports(Feature.OPEN_ATTEMPTS)) {
+                remember(entry, c.attempt(), grant.groupId(), grant.generation(), granted);
+            } else {
+                recent.remember(entry, c.attempt(), granted);
+            }
+            recent.forgetOld(entry);
         }
         return reply;
-    }
-
-    private void remember(ApplyContext entry, ReceiveAttempt attempt, @Nullable Recent before, Granted granted) {
-        long[] kept = new long[OFFSETS + granted.offsets().length];
-        kept[LEASE_INDEX] = granted.leaseIndex();
-        kept[FIRST_ORDINAL] = granted.firstOrdinal();
-        kept[DEADLINE] = granted.deadlineMillis();
-        System.arraycopy(granted.offsets(), 0, kept, OFFSETS, granted.offsets().length);
-        recent.remember(entry, before, attempt.high(), attempt.low(), kept);
     }
 
     Reply repeat(ApplyContext entry, Command.RepeatAttempt c) {
@@ -78,63 +67,50 @@ final class AttemptHandler {
         if (group.generation != c.generation()) {
             return Refusal.staleGeneration(group, c.generation());
         }
-        Recent attempt = recent.find(entry, c.attempt().high(), c.attempt().low());
-        List<Stored> rows = attempt == null ? List.of() : stillLeased(entry, group, attempt);
-        if (attempt == null || rows.isEmpty()) {
-            return new Rejected(
-                    Rejection.NOT_AVAILABLE,
-                    "expected an attempt of the last minutes whose messages of group " + group.id
-                            + " were left as they were");
+        OpenAttempt attempt = open.find(c.attempt());
+        if (attempt == null || !isRepeatable(entry, attempt, group.id, group.generation)) {
+            return recent.repeat(entry, group, c);
         }
         // Always later than before: the deadline tells a release of an earlier response from one of this response.
-        long deadline = Math.max(entry.after(c.visibilityMillis()), attempt.kept()[DEADLINE] + 1);
-        Granted granted = renewLeases(entry, group, attempt, rows, deadline);
-        remember(entry, c.attempt(), attempt, granted);
+        long deadline = Math.max(entry.after(c.visibilityMillis()), attempt.deadlineMillis() + 1);
+        Granted granted = renewLeases(entry, group, attempt, deadline);
+        remember(entry, c.attempt(), group.id, group.generation, granted);
         return granted;
     }
 
-    /** All messages of the attempt, or none if one of its leases has changed. */
-    private List<Stored> stillLeased(ApplyContext entry, Group group, Recent attempt) {
-        long deadline = attempt.kept()[DEADLINE];
-        if (entry.clockMillis >= attempt.untilMillis() || entry.clockMillis >= deadline) {
-            return List.of();
-        }
-        UnsettledReader unsettled = UnsettledReader.of(entry.tx, group);
-        for (int i = OFFSETS; i < attempt.kept().length; i++) {
-            long offset = attempt.kept()[i];
-            LeaseRef lease = new LeaseRef(
-                    offset, attempt.kept()[LEASE_INDEX], (int) attempt.kept()[FIRST_ORDINAL] + i - OFFSETS);
-            UnsettledMessage message = unsettled.get(offset);
-            if (message == null
-                    || message.state() != State.LEASED
-                    || !message.lease().equals(lease)
-                    || message.dueMillis() != deadline) {
-                return List.of();
-            }
-        }
-        // Only after the checks, because a refused command changes no row.
-        List<Stored> rows = new ArrayList<>();
-        for (int i = OFFSETS; i < attempt.kept().length; i++) {
-            rows.add(Objects.requireNonNull(messages.findOrSplit(entry, group, attempt.kept()[i])));
-        }
-        return rows;
+    private static boolean isRepeatable(ApplyContext entry, OpenAttempt attempt, int groupId, long generation) {
+        return attempt.groupId() == groupId
+                && attempt.generation() == generation
+                && entry.clockMillis < Math.min(attempt.deadlineMillis(), attempt.untilMillis())
+                && IntStream.range(0, attempt.offsets().length).anyMatch(i -> OpenAttempts.holds(entry, attempt, i));
     }
 
-    private Granted renewLeases(ApplyContext entry, Group group, Recent attempt, List<Stored> rows, long deadline) {
-        int[] deliveries = new int[rows.size()];
-        long[] firstDelivered = new long[rows.size()];
-        for (int i = 0; i < rows.size(); i++) {
-            UnsettledMessage message = rows.get(i).message();
-            messages.replace(entry, group, rows.get(i), UnsettledMessages.with(message, State.LEASED, deadline));
-            deliveries[i] = message.deliveries();
-            firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(message);
+    private Granted renewLeases(ApplyContext entry, Group group, OpenAttempt attempt, long deadline) {
+        long[] offsets = attempt.offsets();
+        int[] deliveries = new int[offsets.length];
+        long[] firstDelivered = new long[offsets.length];
+        for (int i = 0; i < offsets.length; i++) {
+            if (OpenAttempts.holds(entry, attempt, i)) {
+                Stored row = Objects.requireNonNull(messages.findOrSplit(entry, group, offsets[i]));
+                messages.replace(entry, group, row, UnsettledMessages.with(row.message(), State.LEASED, deadline));
+                deliveries[i] = row.message().deliveries();
+                firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(row.message());
+            }
         }
-        return new Granted(
-                attempt.kept()[LEASE_INDEX],
-                (int) attempt.kept()[FIRST_ORDINAL],
-                deadline,
-                Arrays.copyOfRange(attempt.kept(), OFFSETS, attempt.kept().length),
-                deliveries,
-                firstDelivered);
+        return new Granted(attempt.leaseIndex(), attempt.firstOrdinal(), deadline, offsets, deliveries, firstDelivered);
+    }
+
+    private void remember(ApplyContext entry, ReceiveAttempt id, int groupId, long generation, Granted granted) {
+        open.put(
+                entry,
+                new OpenAttempt(
+                        id,
+                        groupId,
+                        generation,
+                        granted.leaseIndex(),
+                        granted.firstOrdinal(),
+                        granted.deadlineMillis(),
+                        entry.after(QueueConfig.DEDUPLICATION_MILLIS),
+                        granted.offsets().clone()));
     }
 }

@@ -27,10 +27,12 @@ final class LeasedRanges {
 
     private final MachineState state;
     private final DueTimes dueTimes;
+    private final OpenAttempts attempts;
 
-    LeasedRanges(MachineState state, DueTimes dueTimes) {
+    LeasedRanges(MachineState state, DueTimes dueTimes, OpenAttempts attempts) {
         this.state = state;
         this.dueTimes = dueTimes;
+        this.attempts = attempts;
     }
 
     /** Leases the fresh messages of a grant, with consecutive ordinals. */
@@ -70,6 +72,9 @@ final class LeasedRanges {
     void settle(ApplyContext entry, Group group, Block block, long messages) {
         remove(entry, block, messages);
         for (LeasedRange range : block.ranges()) {
+            if ((range.leased() & messages) != 0) {
+                attempts.leaseChanged(range.leaseIndex(), range.firstOrdinal());
+            }
             for (KeyOrder order : range.without(~messages).orders()) {
                 group.keyCounts().removeFromRange(order);
                 entry.noteFreed(group, order);

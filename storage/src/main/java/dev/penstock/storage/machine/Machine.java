@@ -57,6 +57,7 @@ public final class Machine {
     private final PartsHandler parts;
     private final GrantHandler grants;
     private final AttemptHandler attempts;
+    private final OpenAttempts openAttempts;
     private final AcknowledgeHandler acknowledges;
     private final ExpiryHandler expiry;
     private final DeadLetterHandler deadLetters;
@@ -91,8 +92,9 @@ public final class Machine {
         streamBytes = state.streamBytes();
         dueTimes = DueTimes.load(store);
         DeadLetters stored = new DeadLetters(state);
-        LeasedRanges ranges = new LeasedRanges(state, dueTimes);
-        UnsettledMessages messages = new UnsettledMessages(state, dueTimes, ranges, stored);
+        openAttempts = new OpenAttempts(store);
+        LeasedRanges ranges = new LeasedRanges(state, dueTimes, openAttempts);
+        UnsettledMessages messages = new UnsettledMessages(state, dueTimes, ranges, stored, openAttempts);
         histories = new HistoryHandler(state, store);
         sources = new SourceHandler(state, histories);
         addedSources = new AddedSourceHandler(state);
@@ -108,8 +110,8 @@ public final class Machine {
         updates = new UpdateHandler(state);
         parts = new PartsHandler(groups, updates);
         grants = new GrantHandler(state, messages, ranges);
-        attempts = new AttemptHandler(state, messages, grants, recent);
-        acknowledges = new AcknowledgeHandler(state, messages, ranges);
+        attempts = new AttemptHandler(state, messages, grants, openAttempts, new RecentAttempts(messages, recent));
+        acknowledges = new AcknowledgeHandler(state, messages, ranges, openAttempts);
         expiry = new ExpiryHandler(state, messages, ranges, dueTimes);
         deadLetters = new DeadLetterHandler(state, messages, stored);
         moves = new MoveHandler(state, deadLetters);
@@ -210,6 +212,7 @@ public final class Machine {
         for (Command command : envelope.commands()) {
             replies.add(handle(entry, command));
         }
+        openAttempts.removeEmpty(entry);
         state.writeTo(entry.tx);
         long digest = progress.digest() + entry.tx.digestChange();
         commit(entry.tx.changes(), new MetaTable.Progress(term, index, digest, dueTimes.next()));

@@ -21,6 +21,7 @@ import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.ReceiveAttempt;
+import dev.penstock.storage.table.AttemptTable;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.SinkRecord;
@@ -358,10 +359,11 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
                 : ErrorTable.get(view, ErrorTable.key(group.id(), group.generation(), message.offset()));
     }
 
-    /** True if a receive of the last minutes had this attempt id, and messages. */
+    /** True if a receive with this attempt id may have messages to repeat. */
     public boolean isRemembered(ReceiveAttempt attempt) {
-        RecentTable.Recent recent = RecentTable.get(view, attempt.high(), attempt.low());
-        return recent != null && clockMillis() < recent.untilMillis();
+        return Feature.OPEN_ATTEMPTS.isIn(featureLevel())
+                ? AttemptTable.get(view, attempt) != null
+                : RecentTable.get(view, attempt.high(), attempt.low()) != null;
     }
 
     /**

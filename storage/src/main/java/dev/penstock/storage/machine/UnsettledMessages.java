@@ -41,12 +41,14 @@ final class UnsettledMessages {
     private final DueTimes dueTimes;
     private final LeasedRanges ranges;
     private final DeadLetters deadLetters;
+    private final OpenAttempts attempts;
 
-    UnsettledMessages(MachineState state, DueTimes dueTimes, LeasedRanges ranges, DeadLetters deadLetters) {
+    UnsettledMessages(MachineState state, DueTimes dueTimes, LeasedRanges ranges, DeadLetters deadLetters, OpenAttempts attempts) {
         this.state = state;
         this.dueTimes = dueTimes;
         this.ranges = ranges;
         this.deadLetters = deadLetters;
+        this.attempts = attempts;
     }
 
     /** Row of a message in any state. Splits the range that the message is in. */
@@ -409,7 +411,11 @@ final class UnsettledMessages {
     private void removeIndexRow(ApplyContext entry, int groupId, long generation, UnsettledMessage message) {
         switch (message.state()) {
             case READY -> ReadyTable.delete(entry.tx, groupId, generation, message.offset());
-            case LEASED, DELAYED -> removeDue(entry, groupId, generation, message);
+            case LEASED -> {
+                removeDue(entry, groupId, generation, message);
+                attempts.leaseChanged(message.lease().leaseIndex(), message.lease().leaseOrdinal());
+            }
+            case DELAYED -> removeDue(entry, groupId, generation, message);
             case EXHAUSTED -> ExhaustedTable.delete(entry.tx, exhausted(groupId, generation, message));
         }
     }

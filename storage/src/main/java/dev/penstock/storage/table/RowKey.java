@@ -58,6 +58,7 @@ final class RowKey {
     static final int FILL = 0x33;
     static final int BACKFILL_SPAN = 0x34;
     static final int UNCLAIMED = 0x35;
+    static final int ATTEMPT = 0x36;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

@@ -130,6 +130,7 @@ final class Model {
     private boolean ordersMoves;
     boolean keepsFilterFailures;
     boolean mixesDeadLetters;
+    boolean repeatsParts;
     CommandBatch envelope = new CommandBatch(0, 0, 0, List.of());
     int ordinal;
 
@@ -244,6 +245,7 @@ final class Model {
         ordersMoves |= level >= 8;
         keepsFilterFailures |= level >= 11;
         mixesDeadLetters |= level >= 11;
+        repeatsParts |= level >= 11;
         return level < 1 ? no(Rejection.MALFORMED) : new Reply.Done();
     }
 

@@ -32,6 +32,10 @@ final class ModelLeases {
     private final Set<Integer> refusedGrants = new HashSet<>();
     private final Map<ReceiveAttempt, Attempted> attempts = new HashMap<>();
 
+    private final Map<ReceiveAttempt, Open> open = new HashMap<>();
+
+    private record Open(int group, long generation, Attempted attempted) {}
+
     /** @param forgotten time from which the attempt cannot be repeated */
     private record Attempted(Reply.Granted granted, long forgotten) {}
 
@@ -91,13 +95,70 @@ final class ModelLeases {
     }
 
     Reply grantAttempt(Command.GrantAttempt c) {
-        Reply reply = grant(c.grant());
-        if (reply instanceof Reply.Granted granted
-                && granted.offsets().length > 0
-                && c.grant().visibilityMillis() > 0) {
-            attempts.put(c.attempt(), new Attempted(granted, model.clock + 300_000));
+        Command.Grant grant = c.grant();
+        if (!stillHeld(c.attempt(), grant.groupId(), grant.generation()).isEmpty()) {
+            refusedGrants.add(grant.groupId());
+            return Model.no(Rejection.NOT_AVAILABLE);
+        }
+        Reply reply = grant(grant);
+        if (reply instanceof Reply.Granted granted && granted.offsets().length > 0 && grant.visibilityMillis() > 0) {
+            Attempted attempted = new Attempted(granted, model.clock + 300_000);
+            if (model.repeatsParts) {
+                open.put(c.attempt(), new Open(grant.groupId(), grant.generation(), attempted));
+            } else {
+                attempts.put(c.attempt(), attempted);
+            }
         }
         return reply;
+    }
+
+    /** The messages that an attempt of level 11 still leases, by their place. */
+    private Map<Integer, Message> stillHeld(ReceiveAttempt attempt, int groupId, long generation) {
+        Map<Integer, Message> held = new HashMap<>();
+        Open known = open.get(attempt);
+        if (known == null || known.group != groupId || known.generation != generation) {
+            return held;
+        }
+        Reply.Granted before = known.attempted.granted;
+        GroupModel g = model.groups.get(groupId);
+        for (int i = 0; g != null && i < before.offsets().length; i++) {
+            Message m = g.messages.get(before.offsets()[i]);
+            if (m != null
+                    && m.state == State.LEASED
+                    && m.due == before.deadlineMillis()
+                    && model.clock < Math.min(m.due, known.attempted.forgotten)
+                    && m.lease.equals(new LeaseRef(m.offset, before.leaseIndex(), before.firstOrdinal() + i))) {
+                held.put(i, m);
+            }
+        }
+        return held;
+    }
+
+    private Reply repeatHeld(Command.RepeatAttempt c, Map<Integer, Message> held) {
+        Reply.Granted before = open.get(c.attempt()).attempted.granted;
+        long due = Math.max(model.clock + c.visibilityMillis(), before.deadlineMillis() + 1);
+        int[] deliveries = new int[before.offsets().length];
+        long[] first = new long[deliveries.length];
+        held.forEach((i, m) -> {
+            m.due = due;
+            deliveries[i] = before.deliveries()[i];
+            first[i] = before.firstDeliveredWallMillis()[i];
+        });
+        Reply.Granted again =
+                new Reply.Granted(before.leaseIndex(), before.firstOrdinal(), due, before.offsets(), deliveries, first);
+        open.put(c.attempt(), new Open(c.groupId(), c.generation(), new Attempted(again, model.clock + 300_000)));
+        return again;
+    }
+
+    private void answered(int groupId, long generation, List<LeaseRef> leases) {
+        GroupModel g = model.groups.get(groupId);
+        if (g != null && g.generation == generation) {
+            leases.forEach(lease -> open.values().removeIf(known -> {
+                Reply.Granted granted = known.attempted.granted;
+                long place = (long) lease.leaseOrdinal() - granted.firstOrdinal();
+                return lease.leaseIndex() == granted.leaseIndex() && place >= 0 && place < granted.offsets().length;
+            }));
+        }
     }
 
     Reply repeatAttempt(Command.RepeatAttempt c) {
@@ -110,6 +171,10 @@ final class ModelLeases {
         }
         if (g.generation != c.generation()) {
             return Model.no(Rejection.STALE_GENERATION);
+        }
+        Map<Integer, Message> held = stillHeld(c.attempt(), g.id, g.generation);
+        if (!held.isEmpty()) {
+            return repeatHeld(c, held);
         }
         Attempted known = attempts.get(c.attempt());
         if (known == null || model.clock >= known.forgotten) {
@@ -267,6 +332,7 @@ final class ModelLeases {
     }
 
     Reply ack(Command.Ack c) {
+        answered(c.groupId(), c.generation(), c.leases());
         return each(c.groupId(), c.generation(), c.leases(), ItemResult.OK, (g, m, lease) -> {
             if (!holds(g, m, lease, true)) {
                 return ItemResult.LEASE_LOST;
@@ -300,6 +366,7 @@ final class ModelLeases {
         if (c.delayMillis() < 0) {
             return Model.no(Rejection.MALFORMED);
         }
+        answered(c.groupId(), c.generation(), c.leases());
         return each(c.groupId(), c.generation(), c.leases(), ItemResult.SETTLED, (g, m, lease) -> {
             if (!holds(g, m, lease, false)) {
                 return ItemResult.LEASE_LOST;
@@ -343,6 +410,7 @@ final class ModelLeases {
         if (c.visibilityMillis() < 0) {
             return Model.no(Rejection.MALFORMED);
         }
+        answered(c.groupId(), c.generation(), c.leases());
         return each(c.groupId(), c.generation(), c.leases(), ItemResult.SETTLED, (g, m, lease) -> {
             if (!holds(g, m, lease, c.lenient())) {
                 return ItemResult.LEASE_LOST;
