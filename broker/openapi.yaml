@@ -628,6 +628,16 @@ paths:
           type: string
           pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
         required: true
+      - name: Penstock-Attempt-Id
+        in: header
+        schema:
+          type: string
+        description: A new random text for each receive. A repetition with the same text gets the messages of a response that was lost.
+      - name: Penstock-Attempt-Number
+        in: header
+        schema:
+          type: string
+        description: "Counts the tries of this attempt, from 1 on."
       requestBody:
         required: false
         content:

@@ -1,6 +1,7 @@
 package dev.penstock.broker.sim;
 
 import dev.penstock.base.ports.Refused;
+import dev.penstock.broker.engine.delivery.Attempt;
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ExtensionRule;
 import dev.penstock.broker.engine.delivery.ItemOutcome;
@@ -273,7 +274,7 @@ final class Consumer {
                 OptionalLong.of(visibilityMillis),
                 world.oneIn(3) ? 30 : 1 << 20,
                 false,
-                now.attempt.isEmpty() ? Optional.empty() : Optional.of(now.attempt));
+                now.attempt.isEmpty() ? Optional.empty() : Optional.of(new Attempt(now.attempt, 1)));
         asked = now.attempt.isEmpty() ? null : now;
         List<Held> acks = now.attempt.isEmpty() && world.oneIn(2) ? ofGroup(now.group) : List.of();
         call(

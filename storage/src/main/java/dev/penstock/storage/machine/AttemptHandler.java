@@ -39,7 +39,8 @@ final class AttemptHandler {
     Reply grant(ApplyContext entry, Command.GrantAttempt c) {
         Command.Grant grant = c.grant();
         OpenAttempt before = open.find(c.attempt());
-        if (before != null && isRepeatable(entry, before, grant.groupId(), grant.generation())) {
+        Group group = state.group(grant.groupId());
+        if (before != null && group != null && isRepeatable(entry, before, group)) {
             // The leader has planned without the earlier grant, whose messages would wait for their leases to end.
             entry.refusedGrants.add(grant.groupId());
             return new Rejected(Rejection.NOT_AVAILABLE, "expected an attempt that has no messages yet");
@@ -68,7 +69,7 @@ final class AttemptHandler {
             return Refusal.staleGeneration(group, c.generation());
         }
         OpenAttempt attempt = open.find(c.attempt());
-        if (attempt == null || !isRepeatable(entry, attempt, group.id, group.generation)) {
+        if (attempt == null || !isRepeatable(entry, attempt, group)) {
             return recent.repeat(entry, group, c);
         }
         // Always later than before: the deadline tells a release of an earlier response from one of this response.
@@ -78,9 +79,9 @@ final class AttemptHandler {
         return granted;
     }
 
-    private static boolean isRepeatable(ApplyContext entry, OpenAttempt attempt, int groupId, long generation) {
-        return attempt.groupId() == groupId
-                && attempt.generation() == generation
+    private static boolean isRepeatable(ApplyContext entry, OpenAttempt attempt, Group group) {
+        return attempt.groupId() == group.id
+                && attempt.generation() == group.generation
                 && entry.clockMillis < Math.min(attempt.deadlineMillis(), attempt.untilMillis())
                 && IntStream.range(0, attempt.offsets().length).anyMatch(i -> OpenAttempts.holds(entry, attempt, i));
     }

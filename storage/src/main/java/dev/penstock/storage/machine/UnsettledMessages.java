@@ -43,7 +43,12 @@ final class UnsettledMessages {
     private final DeadLetters deadLetters;
     private final OpenAttempts attempts;
 
-    UnsettledMessages(MachineState state, DueTimes dueTimes, LeasedRanges ranges, DeadLetters deadLetters, OpenAttempts attempts) {
+    UnsettledMessages(
+            MachineState state,
+            DueTimes dueTimes,
+            LeasedRanges ranges,
+            DeadLetters deadLetters,
+            OpenAttempts attempts) {
         this.state = state;
         this.dueTimes = dueTimes;
         this.ranges = ranges;
@@ -413,7 +418,8 @@ final class UnsettledMessages {
             case READY -> ReadyTable.delete(entry.tx, groupId, generation, message.offset());
             case LEASED -> {
                 removeDue(entry, groupId, generation, message);
-                attempts.leaseChanged(message.lease().leaseIndex(), message.lease().leaseOrdinal());
+                attempts.leaseChanged(
+                        message.lease().leaseIndex(), message.lease().leaseOrdinal());
             }
             case DELAYED -> removeDue(entry, groupId, generation, message);
             case EXHAUSTED -> ExhaustedTable.delete(entry.tx, exhausted(groupId, generation, message));

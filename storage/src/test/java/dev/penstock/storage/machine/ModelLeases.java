@@ -96,7 +96,7 @@ final class ModelLeases {
 
     Reply grantAttempt(Command.GrantAttempt c) {
         Command.Grant grant = c.grant();
-        if (!stillHeld(c.attempt(), grant.groupId(), grant.generation()).isEmpty()) {
+        if (!stillHeld(c.attempt(), model.groups.get(grant.groupId())).isEmpty()) {
             refusedGrants.add(grant.groupId());
             return Model.no(Rejection.NOT_AVAILABLE);
         }
@@ -113,15 +113,14 @@ final class ModelLeases {
     }
 
     /** The messages that an attempt of level 11 still leases, by their place. */
-    private Map<Integer, Message> stillHeld(ReceiveAttempt attempt, int groupId, long generation) {
+    private Map<Integer, Message> stillHeld(ReceiveAttempt attempt, GroupModel g) {
         Map<Integer, Message> held = new HashMap<>();
         Open known = open.get(attempt);
-        if (known == null || known.group != groupId || known.generation != generation) {
+        if (known == null || g == null || known.group != g.id || known.generation != g.generation) {
             return held;
         }
         Reply.Granted before = known.attempted.granted;
-        GroupModel g = model.groups.get(groupId);
-        for (int i = 0; g != null && i < before.offsets().length; i++) {
+        for (int i = 0; i < before.offsets().length; i++) {
             Message m = g.messages.get(before.offsets()[i]);
             if (m != null
                     && m.state == State.LEASED
@@ -172,7 +171,7 @@ final class ModelLeases {
         if (g.generation != c.generation()) {
             return Model.no(Rejection.STALE_GENERATION);
         }
-        Map<Integer, Message> held = stillHeld(c.attempt(), g.id, g.generation);
+        Map<Integer, Message> held = stillHeld(c.attempt(), g);
         if (!held.isEmpty()) {
             return repeatHeld(c, held);
         }

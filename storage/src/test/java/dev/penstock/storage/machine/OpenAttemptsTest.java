@@ -56,7 +56,8 @@ class OpenAttemptsTest {
         List<String> rows = new ArrayList<>();
         try (Cursor cursor = f.store.cursor(ColumnFamily.STATE, KeyRange.prefix(new byte[] {0x36}))) {
             for (; cursor.isValid(); cursor.next()) {
-                rows.add(HexFormat.of().formatHex(cursor.key()) + " = " + HexFormat.of().formatHex(cursor.value()));
+                rows.add(HexFormat.of().formatHex(cursor.key()) + " = "
+                        + HexFormat.of().formatHex(cursor.value()));
             }
         }
         return rows;

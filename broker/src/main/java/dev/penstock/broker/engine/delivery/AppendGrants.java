@@ -159,7 +159,8 @@ final class AppendGrants {
     }
 
     private static boolean grantsOnlyNewEvents(Command command) {
-        return command instanceof Command.Grant grant
+        Command plain = command instanceof Command.GrantAttempt named ? named.grant() : command;
+        return plain instanceof Command.Grant grant
                 && grant.retries().length == 0
                 && grant.keys().unblocked().length == 0;
     }

@@ -219,9 +219,12 @@ final class DeliveryEngine {
         group.sawExhausted(of.exhausted() > 0);
         ReadCursor cursor = cursorFor(group, of);
         long logMillis = state.logTimeMillis();
-        Plan plan = inDoubt.getOrDefault(group.name, -1L) >= term
-                ? FENCE
-                : obstacle(group, of, cursor, view, logMillis, nowNanos).orElse(null);
+        // Repetitions lease nothing new, so no obstacle holds them back.
+        Plan plan = RoundPlanner.repetitions(view, of, group.takeUnchecked())
+                .or(() -> inDoubt.getOrDefault(group.name, -1L) >= term
+                        ? Optional.of(FENCE)
+                        : obstacle(group, of, cursor, view, logMillis, nowNanos))
+                .orElse(null);
         if (plan == null) {
             GrantPlanner grants = grantPlanner(group, of, cursor, view, term, logMillis);
             plan = new RoundPlanner(view, of, grants, logMillis, nowNanos)
@@ -364,7 +367,9 @@ final class DeliveryEngine {
     private void roundApplied(Round round, SubmitResult result, long nowNanos) {
         WaitingGroup group = round.group();
         for (int i = round.served().size() - 1; i >= 0; i--) {
-            if (result.replies().get(i) instanceof Reply.Rejected rejected) {
+            if (round.findsNothingToRepeat(result, i)) {
+                group.putBack(round.served().get(i));
+            } else if (result.replies().get(i) instanceof Reply.Rejected rejected) {
                 rejected(group, round.served().get(i), rejected, result.index());
             }
         }
@@ -393,8 +398,9 @@ final class DeliveryEngine {
             ErrorCode code = isUnknown ? ErrorCode.UNKNOWN_GROUP : ErrorCode.IN_FLIGHT_LIMIT;
             effects.add(new DeliveryEffect.Refuse(receive, new Refused(code, rejected.detail()).withLogIndex(index)));
         } else {
-            // A seek, a change of the group or a new term has made the plan stale.
+            // A seek, a change of the group or a new term has made the plan stale, or the attempt has messages already.
             group.putBack(receive);
+            group.checkAttemptOf(receive);
             Optional.ofNullable(group.cursor()).ifPresent(cursor -> cursor.evaluatedTo(0));
         }
     }
@@ -408,6 +414,7 @@ final class DeliveryEngine {
         for (int i = round.served().size() - 1; i >= 0; i--) {
             if (refused == null) {
                 group.putBack(round.served().get(i));
+                group.checkAttemptOf(round.served().get(i));
             } else {
                 effects.add(new DeliveryEffect.Refuse(round.served().get(i), refused));
             }

@@ -63,8 +63,21 @@ final class GrantResponder {
      *
      * @param filter of the group, as it was when the grant was planned
      * @param index Raft index of the grant
+     * @param isRepeated whether an earlier response had these messages too
      */
-    record Grant(GroupState group, GroupFilter filter, long index, Reply.Granted granted, long plannedNanos) {}
+    record Grant(
+            GroupState group,
+            GroupFilter filter,
+            long index,
+            Reply.Granted granted,
+            long plannedNanos,
+            boolean isRepeated) {
+
+        /** An unread repetition proves nothing, because its client may have the messages from another response. */
+        long releasableUntil() {
+            return isRepeated ? ReceiveResult.KEPT : granted.deadlineMillis();
+        }
+    }
 
     /**
      * The receive that a grant is for.
@@ -101,7 +114,7 @@ final class GrantResponder {
         try {
             responseMemory.read(task);
         } catch (Refused full) {
-            release(grant.group, grant.granted);
+            release(grant);
             reading.response.completeExceptionally(full);
         } catch (RuntimeException | VirtualMachineError e) {
             LOG.error("Granted messages of group {} could not be read; they are released", grant.group.name(), e);
@@ -110,22 +123,20 @@ final class GrantResponder {
     }
 
     private void fail(Grant grant, Reading reading, String message) {
-        release(grant.group, grant.granted);
+        release(grant);
         reading.response.completeExceptionally(new Refused(ErrorCode.OUTCOME_UNKNOWN, message));
     }
 
     private void readNow(Grant grant, Reading reading) {
-        GroupState group = grant.group;
-        Reply.Granted granted = grant.granted;
         CompletableFuture<ReceiveResult> response = reading.response;
         responseMemory.check();
         if (response.isDone()) {
-            release(group, granted);
+            release(grant);
         } else if (isAdmitted(grant, reading.request)) {
             respond(grant, reading);
         } else {
             Refused full = new Refused(ErrorCode.OVERLOADED, "the receiver has no memory for these events");
-            release(group, granted).thenRun(() -> response.completeExceptionally(full));
+            release(grant).thenRun(() -> response.completeExceptionally(full));
         }
     }
 
@@ -218,8 +229,8 @@ final class GrantResponder {
         // This comes first, so that the next receive of the client finds the surplus.
         releaseUnread(group, granted, events);
         if (!response.complete(
-                new ReceiveResult(grant.index, grant.plannedNanos, granted.deadlineMillis(), deliveries))) {
-            release(group, granted);
+                new ReceiveResult(grant.index, grant.plannedNanos, grant.releasableUntil(), deliveries))) {
+            release(grant);
         }
     }
 
@@ -236,12 +247,14 @@ final class GrantResponder {
     }
 
     /** Completes when the release has an outcome. */
-    private CompletableFuture<Void> release(GroupState group, Reply.Granted granted) {
+    private CompletableFuture<Void> release(Grant grant) {
+        GroupState group = grant.group;
+        Reply.Granted granted = grant.granted;
         List<LeaseRef> leases = new ArrayList<>(granted.offsets().length);
         for (int i = 0; i < granted.offsets().length; i++) {
             leases.add(leaseAt(granted, i));
         }
-        return release(new Command.Release(group.id(), group.generation(), leases), granted.deadlineMillis());
+        return release(new Command.Release(group.id(), group.generation(), leases), grant.releasableUntil());
     }
 
     /** Releases messages uncounted. If that fails, they are available again when their leases end; the future never fails. */

@@ -37,7 +37,6 @@ public final class MessageDelivery implements AutoCloseable {
     private final Acknowledgements acknowledgements;
     private final GrantResponder responder;
     private final ReceiveService receives;
-    private final ReceiveAttempts attempts;
     private final CommandSubmitter sourceLog;
     private final RetryService retries;
     private final HeldEvents holds = new HeldEvents();
@@ -76,7 +75,6 @@ public final class MessageDelivery implements AutoCloseable {
                 submitter,
                 new Readers(task -> readers.execute(() -> memory.turn().run(() -> {}, task))));
         this.nanoTime = nanoTime;
-        this.attempts = new ReceiveAttempts(commands, receives, responder, nanoTime);
     }
 
     public void start() {
@@ -127,8 +125,7 @@ public final class MessageDelivery implements AutoCloseable {
      * is released uncounted.
      */
     public CompletableFuture<ReceiveResult> receive(ReceiveRequest request) {
-        return activities.observe(
-                request, request.attempt().isPresent() ? attempts.receive(request) : receives.receive(request));
+        return activities.observe(request, receives.receive(request));
     }
 
     /**

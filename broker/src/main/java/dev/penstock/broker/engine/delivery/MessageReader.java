@@ -61,7 +61,7 @@ final class MessageReader {
             boolean mayHaveExpired)
             implements Read {}
 
-    /** The event was trimmed since it was granted, or it was redriven and has left the group. */
+    /** The event was trimmed since it was granted, it was redriven and has left the group, or a repeated attempt has lost its lease. */
     record Missing() implements Read {}
 
     /** The transform has made the messages so large that the response has no room for this one. */
@@ -98,12 +98,16 @@ final class MessageReader {
                 if (runs.form() != ResponseForm.PLAIN && !runs.continuesAt(events.size())) {
                     shared = new SharedMetadata(runs.form());
                 }
+                int deliveries = runs.granted().deliveries()[events.size()];
+                if (deliveries == 0) {
+                    events.add(new Missing());
+                    continue;
+                }
                 Optional<GroupEvent> event = offset < stream.earliest() ? Optional.empty() : walk.event(offset);
                 if (event.isEmpty() && offset >= stream.earliest() && !RedrivenOffset.isRedriven(offset)) {
                     throw new IllegalStateException(
                             "expected offset " + offset + " of stream '" + stream.name() + "' to be stored");
                 }
-                int deliveries = runs.granted().deliveries()[events.size()];
                 Read read = event.isEmpty()
                         ? new Missing()
                         : evaluated(

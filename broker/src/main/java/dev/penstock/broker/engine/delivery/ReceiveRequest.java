@@ -20,8 +20,8 @@ import java.util.OptionalLong;
  * @param visibilityMillis length of the leases; empty = the group's default
  * @param maxBytes limit of event bytes in the response; one event always fits
  * @param waitsAtLimit whether it waits while the group is at its in-flight limit; else it is refused
- * @param attempt the client's id of the attempt: repeated within five minutes it gets the same messages with the same
- *     receipts, unless one was acknowledged or had its visibility timeout changed
+ * @param attempt repeated within five minutes, it gets the messages that it still leases with the same receipts, unless one of these was
+ *     used
  * @param gate for a receiver with a budget of its own
  * @param followerIndex Raft index up to which the node that forwards the request reads events itself, or 0. Messages may
  *     then come without the JSON of their event
@@ -34,7 +34,7 @@ public record ReceiveRequest(
         OptionalLong visibilityMillis,
         long maxBytes,
         boolean waitsAtLimit,
-        Optional<String> attempt,
+        Optional<Attempt> attempt,
         Optional<ReadGate> gate,
         long followerIndex,
         ResponseForm form,
@@ -62,7 +62,7 @@ public record ReceiveRequest(
             OptionalLong visibilityMillis,
             long maxBytes,
             boolean waitsAtLimit,
-            Optional<String> attempt) {
+            Optional<Attempt> attempt) {
         this(
                 group,
                 max,
@@ -81,6 +81,22 @@ public record ReceiveRequest(
     /** A request that is refused at the in-flight limit, and cannot be repeated. */
     public ReceiveRequest(String group, int max, long waitMillis, OptionalLong visibilityMillis, long maxBytes) {
         this(group, max, waitMillis, visibilityMillis, maxBytes, false, Optional.empty());
+    }
+
+    public ReceiveRequest withAttempt(Attempt own) {
+        return new ReceiveRequest(
+                group,
+                max,
+                waitMillis,
+                visibilityMillis,
+                maxBytes,
+                waitsAtLimit,
+                Optional.of(own),
+                gate,
+                followerIndex,
+                form,
+                retries,
+                onePerKey);
     }
 
     public ReceiveRequest withGate(ReadGate own) {
@@ -196,9 +212,9 @@ public record ReceiveRequest(
                 : Long.MAX_VALUE;
     }
 
-    /** Without a lease the delivery counts at once, and an attempt can be repeated only with all of its messages. */
+    /** Without a lease the delivery counts at once. */
     private boolean canReleaseSurplus(GroupState of) {
-        return visibilityMillis(of) > 0 && attempt.isEmpty();
+        return visibilityMillis(of) > 0;
     }
 
     private static boolean hasTransform(GroupState group) {
@@ -207,7 +223,7 @@ public record ReceiveRequest(
 
     /** The attempt under which the messages are remembered; empty without a name, or without leases to repeat. */
     Optional<ReceiveAttempt> attemptIn(GroupState of) {
-        return visibilityMillis(of) > 0 ? attempt.map(this::digest) : Optional.empty();
+        return visibilityMillis(of) > 0 ? attempt.map(own -> digest(own.id())) : Optional.empty();
     }
 
     private ReceiveAttempt digest(String name) {

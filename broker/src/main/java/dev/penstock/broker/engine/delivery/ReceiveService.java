@@ -41,6 +41,7 @@ final class ReceiveService implements AutoCloseable {
     private final Activities activities;
     private final LongSupplier nanoTime;
     private final PolicyCounts counts = new PolicyCounts();
+    private final ReceiveAttempts attempts = new ReceiveAttempts();
     private final Queue<DeliveryEvent> inbox = new ConcurrentLinkedQueue<>();
     private final Thread thread = new Thread(this::run, "penstock-receives");
 
@@ -96,7 +97,11 @@ final class ReceiveService implements AutoCloseable {
             return CompletableFuture.failedFuture(Refused.notLeading());
         }
         PendingReceive receive = new PendingReceive(request, nanoTime.getAsLong(), new CompletableFuture<>());
-        post(new DeliveryEvent.Requested(request.group(), receive, acks));
+        if (attempts.admit(receive)) {
+            post(new DeliveryEvent.Requested(request.group(), receive, acks));
+        } else {
+            acks.submitAlone();
+        }
         return receive.response();
     }
 

@@ -43,7 +43,19 @@ record Round(
     /** Returns the grant of the command at this index; empty if it was rejected. */
     Optional<GrantResponder.Grant> grant(SubmitResult result, int index) {
         return result.replies().get(index) instanceof Reply.Granted granted
-                ? Optional.of(new GrantResponder.Grant(state, filter, result.index(), granted, plannedNanos))
+                ? Optional.of(
+                        new GrantResponder.Grant(state, filter, result.index(), granted, plannedNanos, repeats(index)))
                 : Optional.empty();
+    }
+
+    /** Returns whether the command at this index has shown that no earlier try of its receive has messages. */
+    boolean findsNothingToRepeat(SubmitResult result, int index) {
+        return repeats(index)
+                && result.replies().get(index) instanceof Reply.Rejected rejected
+                && rejected.reason() == Reply.Rejection.NOT_AVAILABLE;
+    }
+
+    private boolean repeats(int index) {
+        return commands.get(index) instanceof Command.RepeatAttempt;
     }
 }

@@ -62,6 +62,29 @@ final class RoundPlanner {
     }
 
     /**
+     * Returns a plan that gives repeated receives the messages of their earlier tries; empty if none of them may have any. A try that is
+     * known to be a repetition always asks the log, because a deposed leader or an entry in doubt may hide its grant.
+     */
+    static Optional<Plan> repetitions(MachineView view, GroupState group, List<PendingReceive> receives) {
+        List<PendingReceive> repeated = new ArrayList<>();
+        List<Command> commands = new ArrayList<>();
+        for (PendingReceive receive : receives) {
+            ReceiveRequest request = receive.request();
+            request.attemptIn(group)
+                    .filter(attempt -> request.attempt().orElseThrow().number() > 1 || view.isRemembered(attempt))
+                    .ifPresent(attempt -> {
+                        repeated.add(receive);
+                        commands.add(new Command.RepeatAttempt(
+                                group.id(), group.generation(), attempt, request.visibilityMillis(group)));
+                    });
+        }
+        return repeated.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Plan(repeated, commands, 0, Outlook.NOTHING, OptionalLong.empty(), OptionalLong.empty()));
+    }
+
+    /**
      * Serves the receives in their order, as far as the messages reach, and stores the read position if none is left.
      *
      * @param before the outlook of the previous plan

@@ -4,9 +4,12 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.LeaseRef;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,10 @@ final class WaitingGroup {
     final Linger linger = new Linger();
 
     private final Deque<PendingReceive> receives = new ArrayDeque<>();
+
+    /** The receives with an attempt, until a plan has looked for messages that an earlier try has got. */
+    private final Set<PendingReceive> unchecked = Collections.newSetFromMap(new IdentityHashMap<>(2));
+
     private final List<HeldCommands> acks = new ArrayList<>();
     private Phase phase = Phase.IDLE;
     private Outlook outlook = Outlook.NOTHING;
@@ -110,6 +117,7 @@ final class WaitingGroup {
         }
         if (receive != null) {
             receives.add(receive);
+            checkAttemptOf(receive);
         }
         linger.requestCame();
         lastUsedNanos = nowNanos;
@@ -131,6 +139,23 @@ final class WaitingGroup {
         receives.addFirst(receive);
     }
 
+    /** Has the next plan look for the messages of an earlier try. The receive does not end before that. */
+    void checkAttemptOf(PendingReceive receive) {
+        if (receive.request().attempt().isPresent()) {
+            unchecked.add(receive);
+        }
+    }
+
+    List<PendingReceive> takeUnchecked() {
+        if (unchecked.isEmpty()) {
+            return List.of();
+        }
+        List<PendingReceive> taken =
+                receives().stream().filter(unchecked::contains).toList();
+        unchecked.clear();
+        return taken;
+    }
+
     /** Returns the receives whose clients still wait, in the order in which they are served. */
     List<PendingReceive> receives() {
         receives.removeIf(receive -> receive.response().isDone());
@@ -140,6 +165,7 @@ final class WaitingGroup {
     List<PendingReceive> takeReceives(Predicate<PendingReceive> wanted) {
         List<PendingReceive> taken = new ArrayList<>();
         receives.removeIf(receive -> wanted.test(receive) && taken.add(receive));
+        taken.forEach(unchecked::remove);
         return taken;
     }
 
@@ -200,7 +226,7 @@ final class WaitingGroup {
 
     /** Whether the receive ends without messages. */
     boolean isOver(PendingReceive receive, long nowNanos) {
-        return phase.endsWaits() && nowNanos - deadlineNanos(receive) >= 0;
+        return phase.endsWaits() && nowNanos - deadlineNanos(receive) >= 0 && !unchecked.contains(receive);
     }
 
     /** Whether a receive ends although no plan has shown that the group has no messages. */
@@ -248,7 +274,7 @@ final class WaitingGroup {
         }
         if (phase.endsWaits()) {
             for (PendingReceive receive : receives) {
-                due = earlier(due, deadlineNanos(receive));
+                due = unchecked.contains(receive) ? due : earlier(due, deadlineNanos(receive));
             }
         }
         return OptionalLong.of(due);

@@ -6,6 +6,9 @@
  * {@code DeliveryEffect} that it returns. The outcome of an effect comes back as another event. The simulators call the
  * same {@code turn} as that thread. Each group is in one {@code Phase}, which also has the table of transitions.
  *
+ * <p>A receive with an {@code Attempt} can be repeated. {@code ReceiveAttempts} ends its earlier try if that still waits, and the next round
+ * of its group gives it what the earlier tries have leased.
+ *
  * <p>While a group has exhausted messages, its receives get no empty response. {@code DeadLetterTask} stores these,
  * which wakes the group.
  *

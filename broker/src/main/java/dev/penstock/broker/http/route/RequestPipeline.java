@@ -11,6 +11,7 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.WebSocketHandshake;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * holds back nothing, because it may be waiting for the acknowledgements of the next request.
  */
 public final class RequestPipeline implements Response.Feed, Response.Listener {
+
+    /** If the handshake has this field with the value S, the n-th request has it with the value S.n. */
+    public static final String ATTEMPT_ID = "Penstock-Attempt-Id";
 
     /** Limit of the requests that have no response yet. */
     static final int MAX_PENDING = 4;
@@ -58,6 +62,7 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
     private @Nullable List<String> leader;
     private int closeCode = WebSocketHandshake.COME_AGAIN;
     private boolean draining;
+    private long requests;
 
     RequestPipeline(Exchange handshake, Router router, HttpLimits limits, HttpCounters counters) {
         List<Headers.Header> kept = handshake.request().headers().fields().stream()
@@ -105,7 +110,7 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
             return;
         }
         Request first = handshake.request();
-        Request request = new Request(head, text.getBytes(StandardCharsets.UTF_8), first.secure())
+        Request request = new Request(headOf(++requests), text.getBytes(StandardCharsets.UTF_8), first.secure())
                 .viaTrustedProxy(first.isViaTrustedProxy());
         String id = Exchange.newRequestId();
         Exchange exchange = new Exchange(
@@ -118,6 +123,16 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
         } else {
             startNext();
         }
+    }
+
+    private RequestHead headOf(long number) {
+        Optional<String> attempts = handshake.request().headers().first(ATTEMPT_ID);
+        if (attempts.isEmpty()) {
+            return head;
+        }
+        List<Headers.Header> fields = new ArrayList<>(head.headers().fields());
+        fields.add(new Headers.Header(ATTEMPT_ID, attempts.get() + "." + number));
+        return new RequestHead(head.method(), head.target(), true, new Headers(fields));
     }
 
     private void startNext() {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.events.Events;
@@ -9,7 +10,6 @@ import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,8 +42,15 @@ class ReceiveAttemptsTest {
 
     private static CompletableFuture<ReceiveResult> start(
             GroupService groups, String attempt, int max, long waitMillis) {
-        return groups.receive(
-                new ReceiveRequest("g", max, waitMillis, OptionalLong.empty(), 1 << 20, true, Optional.of(attempt)));
+        return groups.receive(request(new Attempt(attempt, 1), max, waitMillis));
+    }
+
+    private static ReceiveRequest request(Attempt attempt, int max, long waitMillis) {
+        return new ReceiveRequest("g", max, waitMillis, OptionalLong.empty(), 1 << 20).withAttempt(attempt);
+    }
+
+    private static List<String> receipts(CompletableFuture<ReceiveResult> response) throws Exception {
+        return ServedGroups.receipts(response.get(40, TimeUnit.SECONDS));
     }
 
     private static List<String> receive(GroupService groups, String attempt) throws Exception {
@@ -91,6 +98,45 @@ class ReceiveAttemptsTest {
 
         assertThat(anew).hasSize(3).doesNotContainAnyElementsOf(got);
         assertThat(receive(next, "a")).isEqualTo(anew);
+    }
+
+    @Test
+    void shouldGiveTheNextMessageToTheRepetitionOfAReceiveThatStillWaits() throws Exception {
+        List<String> all = receipts(start(first, "all", 10, 0));
+        CompletableFuture<ReceiveResult> original = first.receive(request(new Attempt("a", 1), 10, 60_000), all);
+        CompletableFuture<ReceiveResult> again = first.receive(request(new Attempt("a", 2), 10, 60_000), all);
+
+        events.insert(Events.ORDERS, 1);
+
+        assertThat(receipts(again)).hasSize(1);
+        assertThatThrownBy(() -> receipts(original)).hasMessageContaining("another request has repeated");
+    }
+
+    /** A frozen node has held the original until its client was done with the repetition. */
+    @Test
+    void shouldRefuseAnOriginalThatComesAfterItsRepetition() throws Exception {
+        first.ack("g", receipts(first.receive(request(new Attempt("a", 2), 3, 0))))
+                .get(40, TimeUnit.SECONDS);
+
+        assertThatThrownBy(() -> receive(first, "a")).hasMessageContaining("another request has repeated");
+        assertThat(receipts(start(first, "b", 10, 0))).hasSize(7);
+    }
+
+    @Test
+    void shouldRepeatTheMessagesThatWereNotWithheld() throws Exception {
+        List<String> got = receipts(start(first, "a", 3, 0));
+        first.release("g", got.subList(2, 3)).get(40, TimeUnit.SECONDS);
+
+        assertThat(receipts(next.receive(request(new Attempt("a", 2), 3, 0)))).isEqualTo(got.subList(0, 2));
+    }
+
+    @Test
+    void shouldRepeatAtTheLimitOfMessagesInFlight() throws Exception {
+        events.insert(Events.ORDERS, 50);
+        List<String> got = receipts(start(first, "a", 100, 0));
+
+        assertThat(got).hasSize(50);
+        assertThat(receipts(next.receive(request(new Attempt("a", 2), 100, 0)))).isEqualTo(got);
     }
 
     /** Its client hung up while it waited for new messages. */

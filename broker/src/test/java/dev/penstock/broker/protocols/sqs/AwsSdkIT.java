@@ -11,10 +11,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.BatchEntryIdsNotDistinctException;
 import software.amazon.awssdk.services.sqs.model.ChangeMessageVisibilityBatchRequestEntry;
@@ -102,6 +107,33 @@ class AwsSdkIT {
                                 .stringValue("orders")
                                 .build());
         assertThat(message.attributes()).containsEntry(MessageSystemAttributeName.APPROXIMATE_RECEIVE_COUNT, "1");
+    }
+
+    @Test
+    void shouldGiveARetriedCallTheMessagesOfItsLostResponse() {
+        leader.groups.insert(3);
+        AtomicInteger responses = new AtomicInteger();
+        ExecutionInterceptor losesTheFirst = new ExecutionInterceptor() {
+            @Override
+            public void afterTransmission(Context.AfterTransmission context, ExecutionAttributes attributes) {
+                if (responses.incrementAndGet() == 1) {
+                    throw RetryableException.create("the response is lost");
+                }
+            }
+        };
+
+        try (SqsClient unlucky = SqsClients.at(follower.uri(), "CONSUMER", TestNode.SECRET, losesTheFirst)) {
+            List<Message> got = unlucky.receiveMessage(request -> request.queueUrl("orders")
+                            .maxNumberOfMessages(10)
+                            .messageSystemAttributeNames(MessageSystemAttributeName.APPROXIMATE_RECEIVE_COUNT))
+                    .messages();
+
+            assertThat(responses).hasValue(2);
+            assertThat(got)
+                    .extracting(
+                            message -> message.attributes().get(MessageSystemAttributeName.APPROXIMATE_RECEIVE_COUNT))
+                    .containsExactly("1", "1", "1");
+        }
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.penstock.broker.protocols.sqs;
 
 import java.net.URI;
+import java.util.List;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -12,8 +14,9 @@ final class SqsClients {
 
     private SqsClients() {}
 
-    static SqsClient at(URI node, String keyId, String secret) {
+    static SqsClient at(URI node, String keyId, String secret, ExecutionInterceptor... interceptors) {
         return SqsClient.builder()
+                .overrideConfiguration(config -> config.executionInterceptors(List.of(interceptors)))
                 .endpointOverride(node)
                 .region(Region.EU_CENTRAL_1)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(keyId, secret)))

@@ -109,6 +109,10 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                         .named("receiveMessages", """
                                 Receive messages. No other consumer gets them before their visibility timeout ends. If the client
                                 disconnects, nothing is leased. A WebSocket at this path carries the same requests and responses.""")
+                        .requestHeader(
+                                AttemptHeaders.ID,
+                                "A new random text for each receive. A repetition with the same text gets the messages of a response that was lost.")
+                        .requestHeader(AttemptHeaders.NUMBER, "Counts the tries of this attempt, from 1 on.")
                         .body(ReceiveMessagesRequest.class)
                         .returns(200, MessageJson.ReceivedMessages.class, "The messages, or none if none came in time.")
                         .fails(IN_FLIGHT_LIMIT)
@@ -203,7 +207,10 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                         group, max(exchange, body.max(), form), waitMillis, visibility, ResponseMemory.MAX_EVENT_BYTES)
                 .withFollowerIndex(exchange.followerIndex());
 
-        ReceiveRequest formed = plain.in(form);
+        ReceiveRequest formed = AttemptHeaders.ours(exchange.request().headers())
+                .map(plain::withAttempt)
+                .orElse(plain)
+                .in(form);
         ReceiveRequest request = maxDeliveryCount.isPresent() ? formed : formed.forWithheld();
         boolean withAcks = body.acks().isPresent();
         List<String> acks = body.acks().orElse(List.of());

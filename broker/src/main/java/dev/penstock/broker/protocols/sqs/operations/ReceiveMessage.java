@@ -2,11 +2,13 @@ package dev.penstock.broker.protocols.sqs.operations;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
+import dev.penstock.broker.engine.delivery.Attempt;
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.api.AttemptHeaders;
 import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -29,14 +31,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /** ReceiveMessage: up to ten messages, waiting up to 20 seconds for the first. */
 final class ReceiveMessage implements RouteHandler {
 
     static final String VISIBILITY_RANGE = "Must be between 0 and 43200, if provided.";
     private static final long WAY_BACK_MILLIS = 500;
-    private static final Pattern ATTEMPT = Pattern.compile("[\\x21-\\x7e]{1,128}");
 
     private static final SerializedString MESSAGE_ID = new SerializedString("MessageId");
     private static final SerializedString RECEIPT_HANDLE = new SerializedString("ReceiptHandle");
@@ -110,7 +110,9 @@ final class ReceiveMessage implements RouteHandler {
                         parameters.visibilityMillis(),
                         ResponseMemory.MAX_EVENT_BYTES,
                         queue.fifo(),
-                        attempt(input, queue.fifo()))
+                        attempt(input, queue.fifo())
+                                .or(() -> AttemptHeaders.ofAwsSdk(
+                                        exchange.request().headers())))
                 // A client of a standard queue may handle the messages of a response in parallel.
                 .withOnePerKey(!queue.fifo());
         CompletableFuture<ReceiveResult> received = exchange.cancelling(groups.receive(request));
@@ -118,7 +120,7 @@ final class ReceiveMessage implements RouteHandler {
                 exchange, request, received, messages -> render(exchange, queue, parameters, messages));
     }
 
-    private static Optional<String> attempt(SqsInput input, boolean fifo) {
+    private static Optional<Attempt> attempt(SqsInput input, boolean fifo) {
         Optional<String> name = input.text("ReceiveRequestAttemptId");
         if (name.isPresent() && !fifo) {
             throw SqsFailure.invalidValue(
@@ -126,13 +128,14 @@ final class ReceiveMessage implements RouteHandler {
                     "ReceiveRequestAttemptId",
                     "The request includes a parameter that is not valid for this queue type.");
         }
-        if (name.isPresent() && !ATTEMPT.matcher(name.get()).matches()) {
+        if (name.isPresent() && !AttemptHeaders.isValidId(name.get())) {
             throw SqsFailure.invalidValue(
                     name.get(),
                     "ReceiveRequestAttemptId",
                     "ReceiveRequestAttemptId can only include alphanumeric and punctuation characters. 1 to 128 in length.");
         }
-        return name;
+        // An application that repeats the call makes its SDK count from 1 again.
+        return name.map(id -> new Attempt(id, 1));
     }
 
     /** The queue's own wait, within the time that the forwarding node waits for a response. */
