@@ -8,7 +8,7 @@ import dev.penstock.storage.model.UnsettledMessage.State;
 import dev.penstock.storage.table.AttemptTable;
 import dev.penstock.storage.table.AttemptTable.OpenAttempt;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -46,7 +46,8 @@ final class OpenAttempts {
         }
     }
 
-    private final Map<ReceiveAttempt, Open> byId = new HashMap<>();
+    private final Map<ReceiveAttempt, Open> byId =
+            new TreeMap<>(Comparator.comparingLong(ReceiveAttempt::high).thenComparingLong(ReceiveAttempt::low));
     private final NavigableMap<FirstLease, Open> byLease = new TreeMap<>();
     private final List<Open> shrunk = new ArrayList<>();
 
