@@ -71,6 +71,15 @@ final class Answers {
         }
     }
 
+    /** Reads the response to a receive that prefers the compact form. */
+    static Received streamed(HttpResponse<byte[]> answer) {
+        try {
+            return Json.read(answer.body(), JsonBody.Streamed.class).received();
+        } catch (IOException e) {
+            throw unreadable(answer, e);
+        }
+    }
+
     static Settled settled(HttpResponse<byte[]> answer) {
         try {
             return new Settled(Json.read(answer.body(), JsonBody.Settled.class).items(), logIndex(answer));

@@ -5,13 +5,14 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,11 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
 
     private volatile @Nullable Connection connection;
 
-    private record Connection(LiveBody body, BufferedReader lines) {}
+    private record Connection(int url, LiveBody body, BufferedReader lines) {
+        Connection(int url, LiveBody body) {
+            this(url, body, new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8)));
+        }
+    }
 
     EventStream(Transport transport, String stream, FollowOptions options) {
         this.transport = transport;
@@ -82,15 +87,15 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
     private boolean awaitEvent() {
         while (ready.isEmpty() && !retries.isOver()) {
             Connection open = connection;
+            if (open == null) {
+                connection = retries.answer(this::connect).orElse(null);
+                continue;
+            }
             try {
-                if (open == null) {
-                    connection = retries.answer(this::connect).orElse(null);
-                } else {
-                    read(open.lines());
-                }
+                read(open.lines());
             } catch (IOException e) {
                 hangUp();
-                transport.leaveNode();
+                transport.leave(open.url());
                 retries.pauseAfter(new PenstockException(
                         0, PenstockException.NO_ANSWER, "the stream has ended: " + e.getMessage(), "", e));
             }
@@ -102,20 +107,24 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
     }
 
     private CompletableFuture<Connection> connect() {
-        String url = path + parameter("offset", position);
-        LiveBody body = new LiveBody();
+        Transport.Call call = Transport.Call.watched("GET", path + parameter("offset", position), null);
+        // Each try has a body of its own, because one that was abandoned may have begun to arrive.
+        Queue<Connection> tries = new ConcurrentLinkedQueue<>();
         CompletableFuture<Connection> connected = Requests.derived(
-                transport.send(
-                        new Transport.Call("GET", url, null, Duration.ZERO, true),
-                        head -> head.statusCode() == 200 ? body : BodySubscribers.ofByteArray()),
+                transport.send(call, url -> {
+                    LiveBody body = new LiveBody(transport.watch(url));
+                    Optional.ofNullable(tries.poll())
+                            .ifPresent(failed -> failed.body().close());
+                    tries.add(new Connection(url, body));
+                    return head -> head.statusCode() == 200 ? body : BodySubscribers.ofByteArray();
+                }),
                 response -> {
                     Answers.successful(response);
-                    return new Connection(
-                            body, new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8)));
+                    return tries.element();
                 });
         CompletableFuture<Connection> unused = connected.whenComplete((connection, failure) -> {
             if (failure != null) {
-                body.close();
+                tries.forEach(failed -> failed.body().close());
             }
         });
         return connected;

@@ -2,8 +2,8 @@ package dev.penstock.client;
 
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupConsumer implements Runnable, AutoCloseable {
 
     private final PenstockClient client;
-    private final Supplier<ReceiveSocket> connect;
+    private final Function<ReceiveSocket.Repeater, ReceiveSocket> connect;
     private final String group;
     private final MessageHandler handler;
     private final ConsumeOptions options;
@@ -26,7 +26,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
 
     GroupConsumer(
             PenstockClient client,
-            Supplier<ReceiveSocket> connect,
+            Function<ReceiveSocket.Repeater, ReceiveSocket> connect,
             String group,
             MessageHandler handler,
             ConsumeOptions options,

@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +38,7 @@ final class GroupWork {
 
     private final PenstockClient client;
     private final Supplier<ReceiveSocket> connect;
+    private final Receives receives;
     private final String group;
     private final MessageHandler handler;
     private final ConsumeOptions options;
@@ -50,7 +51,7 @@ final class GroupWork {
 
     GroupWork(
             PenstockClient client,
-            Supplier<ReceiveSocket> connect,
+            Function<ReceiveSocket.Repeater, ReceiveSocket> connect,
             String group,
             MessageHandler handler,
             ConsumeOptions options,
@@ -58,12 +59,13 @@ final class GroupWork {
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.client = client;
-        this.connect = connect;
         this.group = group;
         this.handler = handler;
         this.options = options;
         this.health = health;
         this.retries = health.retries(options.onRetry());
+        this.receives = new Receives(client, group, retries, health);
+        this.connect = () -> connect.apply(this::repeat);
     }
 
     /** Returns when it was stopped or interrupted, and has finished. Throws a permanent fault, and what an observer has thrown. */
@@ -214,7 +216,7 @@ final class GroupWork {
 
         private Optional<Received> receiveOne(List<String> acks) {
             ReceiveOptions one = leases.options(1, WAIT).acking(acks);
-            return retries.answer(() -> receiveAsync(one), GRACE_MILLIS);
+            return receives.response(ReceiveAttempt.of(one), GRACE_MILLIS);
         }
 
         private Optional<Received> receiveBatch(int max, List<String> acks) {
@@ -222,14 +224,20 @@ final class GroupWork {
             long graceMillis = isBusy ? BUSY_WAIT.toMillis() + GRACE_MILLIS : wasFull ? GRACE_MILLIS : 0;
             ReceiveOptions wanted = lastDeliveries.withholding(
                     leases.options(max, isBusy ? BUSY_WAIT : WAIT).acking(acks));
-            return retries.answer(() -> receiveAsync(wanted), graceMillis);
+            return receives.response(ReceiveAttempt.of(wanted), graceMillis);
         }
     }
 
-    /** After a fault a receive does not wait for messages, so that the recovery shows at once. */
-    private CompletableFuture<Received> receiveAsync(ReceiveOptions wanted) {
-        boolean isFailing = health.state().phase() == ConsumerState.Phase.FAILING;
-        return client.receiveAsync(group, isFailing ? wanted.waiting(Duration.ZERO) : wanted);
+    /** Repeats a receive of a socket, on a thread of its own. A permanent fault is left to the next ordinary receive. */
+    private Optional<Received> repeat(ReceiveAttempt attempt) {
+        try {
+            return receives.response(attempt, GRACE_MILLIS);
+        } catch (PenstockException e) {
+            return Optional.empty();
+        } catch (RuntimeException | Error e) {
+            fail(e);
+            return Optional.empty();
+        }
     }
 
     /** Makes {@link #run} end soon. Returns at once. */

@@ -3,6 +3,7 @@ package dev.penstock.client;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,15 @@ final class JsonBody {
 
             int withheld,
             int largestMax,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> lanes) {}
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> lanes) {
+
+        dev.penstock.client.Received received() throws IOException {
+            if (messages == null) {
+                throw new IOException("the node has refused the receive");
+            }
+            return new dev.penstock.client.Received(messages, List.of(), 0, withheld, lanes);
+        }
+    }
 
     record Settled(@Nullable List<Result> results) {
         List<ItemResult> items() {

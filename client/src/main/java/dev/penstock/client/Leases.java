@@ -258,7 +258,7 @@ final class Leases {
         }
     }
 
-    /** Sends the oldest acknowledgements with a receive. If that fails, they are sent again, and it yields no messages. */
+    /** Sends the oldest acknowledgements with a receive. If that is given up, they are sent again, and it yields no messages. */
     CompletableFuture<Received> carry(ReceiveSocket socket, ReceiveOptions wanted) {
         return carry(socket, wanted, List.of());
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Body of an endless response, read while it arrives. The next piece is requested when the last one was read, so that a
- * slow reader slows the server. Unlike the JDK's stream, it fails when the connection is silent.
+ * slow reader slows the server. Unlike the JDK's stream, it fails when the connection or its node is silent.
  */
 final class LiveBody extends InputStream implements BodySubscriber<byte[]> {
 
@@ -27,8 +27,16 @@ final class LiveBody extends InputStream implements BodySubscriber<byte[]> {
 
     private final BlockingQueue<List<ByteBuffer>> arrived = new LinkedBlockingQueue<>();
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
+    private final NodeWatch watch;
+    private final Runnable abandon = this::abandon;
+    private volatile boolean isAbandoned;
     private Iterator<ByteBuffer> piece = Collections.emptyIterator();
     private ByteBuffer current = ByteBuffer.allocate(0);
+
+    /** @param watch of the node that sends the body */
+    LiveBody(NodeWatch watch) {
+        this.watch = watch;
+    }
 
     /** Completes the response as soon as its header has arrived. */
     @Override
@@ -83,15 +91,26 @@ final class LiveBody extends InputStream implements BodySubscriber<byte[]> {
     }
 
     private List<ByteBuffer> next() throws IOException {
+        watch.begin(abandon);
         try {
             List<ByteBuffer> next = arrived.poll(SILENCE_SECONDS, TimeUnit.SECONDS);
             if (next == null) {
                 throw new IOException("silent for " + SILENCE_SECONDS + " s");
             }
+            if (next.isEmpty() && isAbandoned) {
+                throw new NodeWatch.SilentException();
+            }
             return next;
         } catch (InterruptedException e) {
             throw Requests.interrupted(e);
+        } finally {
+            watch.end(abandon);
         }
+    }
+
+    private void abandon() {
+        isAbandoned = true;
+        close();
     }
 
     /** Ends a waiting read. Any thread. */

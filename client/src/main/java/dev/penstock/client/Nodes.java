@@ -1,14 +1,15 @@
 package dev.penstock.client;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
  * Selects the URL of each request. One URL is used until it fails. Requests that the leader handles go to the leader's
- * URL if that is known: each response names the node that sent it, and the leader. URLs are numbered from 0.
- * Thread-safe.
+ * URL if that is known: each response names the node that sent it, and the leader. A URL that has fallen silent is avoided until it
+ * responds again. URLs are numbered from 0. Thread-safe.
  */
 final class Nodes {
 
@@ -18,6 +19,7 @@ final class Nodes {
     /** By URL, id of the node that answered last; empty if none did, or if the last request failed. */
     private final String[] ids;
 
+    private final BitSet silent = new BitSet();
     private String leader = "";
     private int current;
     private long nextAskNanos;
@@ -49,6 +51,10 @@ final class Nodes {
      * @param knownLeader id of the leader, as that node knows it; empty if it knows none
      */
     synchronized void answered(int url, String node, String knownLeader) {
+        silent.clear(url);
+        if (silent.get(current)) {
+            current = url;
+        }
         if (node.isEmpty()) {
             return;
         }
@@ -63,8 +69,37 @@ final class Nodes {
     synchronized void failed(int url) {
         ids[url] = "";
         if (url == current) {
-            current = (current + 1) % ids.length;
+            int next = after(url, new BitSet(), false);
+            current = next < 0 ? (url + 1) % ids.length : next;
         }
+    }
+
+    synchronized void fellSilent(int url) {
+        silent.set(url);
+        failed(url);
+    }
+
+    synchronized List<Integer> silent() {
+        return silent.stream().boxed().toList();
+    }
+
+    /**
+     * Returns the next URL that has not been tried, or -1 if there is none.
+     *
+     * @param orSilent whether a silent URL will do if no other is left
+     */
+    synchronized int after(int url, BitSet tried, boolean orSilent) {
+        int lastResort = -1;
+        for (int step = 1; step <= ids.length; step++) {
+            int next = (url + step) % ids.length;
+            if (!tried.get(next) && !silent.get(next)) {
+                return next;
+            }
+            if (!tried.get(next) && orSilent && lastResort < 0) {
+                lastResort = next;
+            }
+        }
+        return lastResort;
     }
 
     /** URLs to ask for their node, because one of them may be the leader's. Empty until the next interval. */

@@ -80,7 +80,7 @@ public final class PenstockClient {
 
     CompletableFuture<GroupInfo> groupAsync(String group) {
         return derived(
-                requests.send("GET", groupPath(group, ""), null, Duration.ZERO, true), Answers.of(GroupInfo.class));
+                requests.send(Transport.Call.watched("GET", groupPath(group, ""), null)), Answers.of(GroupInfo.class));
     }
 
     /**
@@ -152,15 +152,19 @@ public final class PenstockClient {
         requests.delete(groupPath(group, ""));
     }
 
+    /** Leases messages. If the response is lost, the client repeats the request and gets the same messages. */
     public Received receive(String group, ReceiveOptions options) {
         return await(receiveAsync(group, options));
     }
 
     public CompletableFuture<Received> receiveAsync(String group, ReceiveOptions options) {
+        return receiveAsync(group, ReceiveAttempt.of(options), options.waitTime());
+    }
+
+    CompletableFuture<Received> receiveAsync(String group, ReceiveAttempt attempt, Duration wait) {
         return derived(
-                requests.send(
-                        "POST", groupPath(group, "/receive"), Json.write(options.toJson()), options.waitTime(), true),
-                Answers::received);
+                requests.send(Transport.Call.receive(groupPath(group, "/receive"), attempt, wait)),
+                attempt.isOfSocket() ? Answers::streamed : Answers::received);
     }
 
     /** Acknowledges messages. Can be repeated. */
@@ -250,7 +254,12 @@ public final class PenstockClient {
      */
     public GroupConsumer consumer(String group, MessageHandler handler, ConsumeOptions options) {
         return new GroupConsumer(
-                this, () -> transport.connect(groupPath(group, "/receive")), group, handler, options, System::nanoTime);
+                this,
+                repeater -> transport.connect(groupPath(group, "/receive"), repeater),
+                group,
+                handler,
+                options,
+                System::nanoTime);
     }
 
     // ---- Streams
@@ -461,7 +470,7 @@ public final class PenstockClient {
 
     private CompletableFuture<Settled> settle(String group, String action, Map<String, Object> body) {
         return derived(
-                requests.send("POST", groupPath(group, action), Json.write(body), Duration.ZERO, true),
+                requests.send(Transport.Call.watched("POST", groupPath(group, action), Json.write(body))),
                 Answers::settled);
     }
 }

@@ -13,7 +13,7 @@ public final class PenstockException extends RuntimeException {
     /** {@link #code()} if a request was sent and got no response: it may have been applied. */
     public static final String NO_ANSWER = "NO_ANSWER";
 
-    /** {@link #code()} if TLS failed, for example because the node's certificate is not trusted. */
+    /** {@link #code()} if the node's certificate is not trusted, has expired, or is for another host. */
     public static final String TLS = "TLS";
 
     /** {@link #code()} if the stream has only a part of a transaction. */

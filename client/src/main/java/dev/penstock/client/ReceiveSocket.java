@@ -5,7 +5,7 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,9 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A WebSocket that carries receives, several at a time, and their responses in the same order. After any fault it stays closed,
- * and all receives without a response fail. Thread-safe, never blocks.
+ * and the receives without a response are repeated as ordinary requests, in their order. Thread-safe, never blocks.
  */
 final class ReceiveSocket implements WebSocket.Listener {
+
+    /** Repeats a receive until it has a response. Returns nothing if the consumer stops first. */
+    interface Repeater {
+        Optional<Received> repeat(ReceiveAttempt attempt);
+    }
 
     /** A node limits the connections from one address, and a consumer without a backlog needs no socket. */
     private static final Duration IDLE = Duration.ofSeconds(5);
@@ -27,7 +32,11 @@ final class ReceiveSocket implements WebSocket.Listener {
     private final Duration timeout;
     private final Duration idle;
     private final BooleanSupplier isAtLeader;
-    private final Runnable onSilence;
+    private final Runnable onTimeout;
+    private final NodeWatch watch;
+    private final Repeater repeater;
+    private final Runnable abandon = this::close;
+    private final String id = ReceiveAttempt.newId();
     private final Queue<CompletableFuture<Received>> pending = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<WebSocket> opened = new CompletableFuture<>();
     private volatile boolean closed;
@@ -35,6 +44,11 @@ final class ReceiveSocket implements WebSocket.Listener {
 
     /** The JDK takes one message at a time, so each waits for the one before. Guarded by this. */
     private CompletableFuture<WebSocket> sent = opened;
+
+    /** The number of receives so far, and the end of the last one. Guarded by this. */
+    private long count;
+
+    private CompletableFuture<?> previous = CompletableFuture.completedFuture(null);
 
     /** When the socket was opened, or last had a response. */
     private volatile long usedNanos;
@@ -46,18 +60,33 @@ final class ReceiveSocket implements WebSocket.Listener {
 
     /**
      * @param isAtLeader whether receives still belong to the URL of this socket
-     * @param onSilence called when a receive has no response within the timeout
+     * @param onTimeout called when a receive has no response within the timeout
      */
-    ReceiveSocket(Duration timeout, BooleanSupplier isAtLeader, Runnable onSilence) {
-        this(timeout, IDLE, isAtLeader, onSilence);
+    ReceiveSocket(
+            Duration timeout, BooleanSupplier isAtLeader, Runnable onTimeout, NodeWatch watch, Repeater repeater) {
+        this(timeout, IDLE, isAtLeader, onTimeout, watch, repeater);
     }
 
     /** @param idle the socket closes when it has had no receive for this long */
-    ReceiveSocket(Duration timeout, Duration idle, BooleanSupplier isAtLeader, Runnable onSilence) {
+    ReceiveSocket(
+            Duration timeout,
+            Duration idle,
+            BooleanSupplier isAtLeader,
+            Runnable onTimeout,
+            NodeWatch watch,
+            Repeater repeater) {
         this.timeout = timeout;
         this.idle = idle;
         this.isAtLeader = isAtLeader;
-        this.onSilence = onSilence;
+        this.onTimeout = onTimeout;
+        this.watch = watch;
+        this.repeater = repeater;
+        watch.begin(abandon);
+    }
+
+    /** Returns the id for the handshake, from which the node derives the attempt of each receive. */
+    String id() {
+        return id;
     }
 
     /** Returns how many messages one receive may ask for, and acknowledge. */
@@ -74,29 +103,41 @@ final class ReceiveSocket implements WebSocket.Listener {
         return closed || !isAtLeader.getAsBoolean();
     }
 
+    /** The result fails only after a permanent fault, or if the consumer stops first. */
     CompletableFuture<Received> receive(ReceiveOptions options) {
         String request = Json.text(options.toJson());
         CompletableFuture<Received> messages = new CompletableFuture<>();
+        CompletableFuture<Received> result;
         synchronized (this) {
             pending.add(messages);
             // If this fails, earlier responses may still be unread. The listener learns of the fault after them.
             sent = sent.thenCompose(socket -> socket.sendText(request, true));
+            long number = ++count;
+            CompletableFuture<?> before = previous;
+            result = messages.orTimeout(timeout.plus(options.waitTime()).toNanos(), TimeUnit.NANOSECONDS)
+                    .exceptionallyCompose(
+                            failure -> repeat(ReceiveAttempt.ofSocket(id, number, options), failure, before));
+            previous = result;
         }
         if (closed) {
             close();
         }
-        return messages.orTimeout(timeout.plus(options.waitTime()).toNanos(), TimeUnit.NANOSECONDS)
-                .whenComplete((received, failure) -> {
-                    if (failure instanceof TimeoutException) {
-                        onSilence.run();
-                        close();
-                    }
-                });
+        return result;
+    }
+
+    private CompletableFuture<Received> repeat(ReceiveAttempt attempt, Throwable failure, CompletableFuture<?> before) {
+        if (failure instanceof TimeoutException) {
+            onTimeout.run();
+            close();
+        }
+        return before.handleAsync(
+                (received, earlierFailure) -> repeater.repeat(attempt).orElseThrow(), Transport.OWN_THREADS);
     }
 
     @Override
     public void onOpen(WebSocket socket) {
         socket.request(Long.MAX_VALUE);
+        watch.heard();
         usedNanos = System.nanoTime();
         opened.complete(socket);
         closeWhenIdle();
@@ -121,6 +162,7 @@ final class ReceiveSocket implements WebSocket.Listener {
         }
         part.get(response, length, part.remaining());
         length = last ? 0 : end;
+        watch.heard();
         usedNanos = System.nanoTime();
         CompletableFuture<Received> oldest = last ? pending.poll() : null;
         if (oldest != null) {
@@ -132,12 +174,9 @@ final class ReceiveSocket implements WebSocket.Listener {
     private void complete(CompletableFuture<Received> receive, int bytes) {
         try {
             JsonBody.Streamed body = Json.read(response, bytes, JsonBody.Streamed.class);
-            List<Message> messages = body.messages();
-            if (messages == null) {
-                throw new IOException("the node has refused the receive");
-            }
+            Received received = body.received();
             largestMax = Math.max(ConsumeOptions.MAX_BATCH, body.largestMax());
-            receive.complete(new Received(messages, List.of(), 0, body.withheld(), body.lanes()));
+            receive.complete(received);
         } catch (IOException e) {
             receive.completeExceptionally(e);
         }
@@ -156,6 +195,7 @@ final class ReceiveSocket implements WebSocket.Listener {
 
     void close() {
         closed = true;
+        watch.end(abandon);
         CompletableFuture<Void> unused = opened.thenAccept(WebSocket::abort);
         for (var receive = pending.poll(); receive != null; receive = pending.poll()) {
             receive.completeExceptionally(new IOException("the connection is closed"));

@@ -44,7 +44,11 @@ final class Requests {
 
     CompletableFuture<HttpResponse<byte[]>> send(
             String method, String path, byte @Nullable [] body, Duration wait, boolean repeatable) {
-        return derived(transport.send(new Transport.Call(method, path, body, wait, repeatable)), Answers::successful);
+        return send(new Transport.Call(method, path, body, wait, repeatable));
+    }
+
+    CompletableFuture<HttpResponse<byte[]>> send(Transport.Call call) {
+        return derived(transport.send(call), Answers::successful);
     }
 
     /** Like {@code thenApply}, but cancelling the result also cancels the request. */

@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 /** Repeats the requests of a loop after temporary faults, until another thread ends the loop. Thread-safe. */
 final class Retries {
 
-    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(100, 5_000);
+    /** The pauses do not grow during this time after the first failure, because the nodes may be electing a leader. */
+    static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(200, 5_000);
 
     /** Time without a failure after which the pauses begin again with the shortest. Longer than the longest pause. */
     private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -20,8 +23,9 @@ final class Retries {
     private final Consumer<PenstockException> onRetry;
     private final Runnable onAnswer;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
-    private int failures;
-    private long lastFailureNanos;
+    private int lateFailures;
+    private long firstFailureNanos;
+    private long lastFailureNanos = System.nanoTime() - 2 * FORGOTTEN_NANOS;
 
     Retries(Consumer<PenstockException> onRetry) {
         this(onRetry, () -> {});
@@ -81,9 +85,8 @@ final class Retries {
     /** Reports the failure, and waits before the next attempt. */
     void pause(PenstockException failure) {
         onRetry.accept(failure);
-        double random = ThreadLocalRandom.current().nextDouble();
         try {
-            end.get(BACKOFF.jitteredDelayMillis(countFailure(), random), TimeUnit.MILLISECONDS);
+            end.get(nextPauseMillis(System.nanoTime()), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             // The pause is over.
         } catch (InterruptedException e) {
@@ -93,10 +96,13 @@ final class Retries {
         }
     }
 
-    private synchronized int countFailure() {
-        long now = System.nanoTime();
-        failures = now - lastFailureNanos > FORGOTTEN_NANOS ? 1 : failures + 1;
-        lastFailureNanos = now;
-        return failures;
+    /** Counts a failure. The first one causes no pause, because the next request goes to another node. */
+    synchronized long nextPauseMillis(long nowNanos) {
+        boolean isFirst = nowNanos - lastFailureNanos > FORGOTTEN_NANOS;
+        lastFailureNanos = nowNanos;
+        firstFailureNanos = isFirst ? nowNanos : firstFailureNanos;
+        lateFailures = nowNanos - firstFailureNanos < ELECTION_NANOS ? 0 : lateFailures + 1;
+        double random = ThreadLocalRandom.current().nextDouble();
+        return isFirst ? 0 : BACKOFF.jitteredDelayMillis(1 + lateFailures, random);
     }
 }

@@ -1,39 +1,30 @@
 package dev.penstock.client;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the node that {@link Nodes} selects, and after a connect error or 503 to the next one, until the
- * time limit of the request. Thread-safe, never blocks; futures complete on virtual threads of their own.
+ * Sends requests to the node that {@link Nodes} selects, and has {@link Tries} repeat them at other nodes. Thread-safe, never blocks;
+ * futures complete on virtual threads of their own.
  */
 final class Transport {
-
-    /** Pause after all nodes have failed: an election takes about a second. */
-    private static final long PAUSE_MILLIS = 200;
-
-    /** Upper limit for a server's Retry-After, which is in whole seconds: a fail-over can be faster. */
-    private static final long MAX_PAUSE_MILLIS = 1_000;
 
     /**
      * Nothing may wait for the common pool, which the application can fill, and which has a single thread on two cores. The JDK's
@@ -46,7 +37,8 @@ final class Transport {
     private final Nodes nodes;
     private final String token;
     private final ClientOptions options;
-    private final HttpClient http;
+    private final List<NodeWatch> watches;
+    private volatile HttpClient http;
 
     /** Guarded by this. */
     private @Nullable HttpClient sockets;
@@ -60,6 +52,9 @@ final class Transport {
         this.token = sendable(token);
         this.options = options;
         this.http = builder(options).build();
+        this.watches = IntStream.range(0, urls.size())
+                .mapToObj(url -> new NodeWatch(() -> probe(url), () -> leaveSilent(url)))
+                .toList();
     }
 
     private static HttpClient.Builder builder(ClientOptions options) {
@@ -115,8 +110,36 @@ final class Transport {
      * @param body JSON; null = none
      * @param hold time for which the server may hold the request
      * @param repeatable true if the request may be sent again although it may have been applied
+     * @param isWatched true if the request leaves a node that falls silent, as those of consumers and streams do
+     * @param attempt null unless the request is a receive
      */
-    record Call(String method, String path, byte @Nullable [] body, Duration hold, boolean repeatable) {
+    record Call(
+            String method,
+            String path,
+            byte @Nullable [] body,
+            Duration hold,
+            boolean repeatable,
+            boolean isWatched,
+            @Nullable ReceiveAttempt attempt) {
+
+        Call(String method, String path, byte @Nullable [] body, Duration hold, boolean repeatable) {
+            this(method, path, body, hold, repeatable, false, null);
+        }
+
+        static Call watched(String method, String path, byte @Nullable [] body) {
+            return new Call(method, path, body, Duration.ZERO, true, true, null);
+        }
+
+        static Call receive(String path, ReceiveAttempt attempt, Duration wait) {
+            byte[] body = Json.write(attempt.options().waiting(wait).toJson());
+            return new Call("POST", path, body, wait, true, true, attempt);
+        }
+
+        void outcomeUnknown() {
+            if (attempt != null) {
+                attempt.outcomeUnknown();
+            }
+        }
 
         /**
          * True for receives and acknowledgements, which are frequent. Followers forward other requests to the leader.
@@ -127,26 +150,27 @@ final class Transport {
     }
 
     CompletableFuture<HttpResponse<byte[]>> send(Call call) {
-        return send(call, BodyHandlers.ofByteArray());
+        return send(call, url -> BodyHandlers.ofByteArray());
     }
 
-    /** @param reader reads the body of a response that does not end */
-    CompletableFuture<HttpResponse<byte[]>> send(Call call, BodyHandler<byte[]> reader) {
-        return new Attempt(call, reader).begin();
+    /** @param readers makes the reader of a response that does not end, for each try and from the number of its URL */
+    CompletableFuture<HttpResponse<byte[]>> send(Call call, IntFunction<BodyHandler<byte[]>> readers) {
+        return new Tries(this, nodes, options, call, readers).begin();
     }
 
     /** Begins to connect to the node that gets the receives. */
-    ReceiveSocket connect(String path) {
+    ReceiveSocket connect(String path, ReceiveSocket.Repeater repeater) {
         int url = nodes.leader();
-        ReceiveSocket socket =
-                new ReceiveSocket(options.answerTimeout(), () -> nodes.leader() == url, () -> nodes.failed(url));
+        ReceiveSocket socket = new ReceiveSocket(
+                options.answerTimeout(), () -> nodes.leader() == url, () -> nodes.failed(url), watch(url), repeater);
         // Another thread connects, because the name of the node is looked up on it.
         CompletableFuture<?> unused = CompletableFuture.completedFuture(socket)
                 .thenComposeAsync(
                         listener -> sockets()
                                 .newWebSocketBuilder()
                                 .header("Authorization", "Bearer " + token)
-                                .header("Prefer", "compact, compact-2")
+                                .header("Prefer", ReceiveAttempt.COMPACT)
+                                .header(ReceiveAttempt.ID_HEADER, socket.id())
                                 .connectTimeout(options.answerTimeout())
                                 .buildAsync(
                                         URI.create(urls.get(url).toString().replaceFirst("^http", "ws") + path),
@@ -161,8 +185,26 @@ final class Transport {
     }
 
     /** Called after an incomplete response: the next request goes to another node. */
-    void leaveNode() {
-        nodes.failed(nodes.any());
+    void leave(int url) {
+        nodes.failed(url);
+    }
+
+    /** The JDK cannot close the idle connections to one node, so a new pool takes the place of the old one. */
+    private synchronized void leaveSilent(int url) {
+        nodes.fellSilent(url);
+        HttpClient old = http;
+        http = builder(options).build();
+        // It finishes its requests, but refuses new ones, and another thread may be about to send one.
+        CompletableFuture.delayedExecutor(options.answerTimeout().toNanos(), TimeUnit.NANOSECONDS, OWN_THREADS)
+                .execute(old::shutdown);
+    }
+
+    NodeWatch watch(int url) {
+        return watches.get(url);
+    }
+
+    String urlsText() {
+        return urls.stream().map(URI::toString).collect(Collectors.joining(", "));
     }
 
     private HttpRequest.Builder request(int url, String path) {
@@ -179,18 +221,61 @@ final class Transport {
                 headers.firstValue("penstock-leader").orElse(""));
     }
 
-    /** Cancelling the result closes the connection. */
-    private <T> CompletableFuture<HttpResponse<T>> exchange(HttpRequest request, BodyHandler<T> reader) {
+    /** Makes one try of a request. Cancelling the result closes the connection. */
+    CompletableFuture<HttpResponse<byte[]>> exchange(int url, Call call, BodyHandler<byte[]> reader) {
+        NodeWatch watch = watch(url);
+        long sentNanos = System.nanoTime();
+        CompletableFuture<HttpResponse<byte[]>> response = exchange(url, request(url, call), head -> {
+            watch.responded(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos));
+            return new HeardBody<>(reader.apply(head), watch);
+        });
+        // A request that has a single try gains nothing by giving it up.
+        if (!call.isWatched() || (urls.size() == 1 && options.retryFor().isZero())) {
+            return response;
+        }
+        Runnable abandon = () -> response.completeExceptionally(new NodeWatch.SilentException());
+        watch.begin(abandon);
+        // The wait ends before the caller's code runs, which may take long.
+        CompletableFuture<HttpResponse<byte[]>> watched =
+                response.whenComplete((answer, failure) -> watch.end(abandon));
+        CompletableFuture<?> unused = watched.whenComplete((answer, failure) -> {
+            if (watched.isCancelled()) {
+                watch.end(abandon);
+                response.cancel(true);
+            }
+        });
+        return watched;
+    }
+
+    private HttpRequest request(int url, Call call) {
+        HttpRequest.Builder request =
+                request(url, call.path()).timeout(call.hold().plus(options.answerTimeout()));
+        ReceiveAttempt attempt = call.attempt();
+        if (attempt != null) {
+            attempt.addHeaders(request);
+        }
+        byte[] body = call.body();
+        if (body == null) {
+            return request.method(call.method(), BodyPublishers.noBody()).build();
+        }
+        return request.header("Content-Type", "application/json")
+                .method(call.method(), BodyPublishers.ofByteArray(body))
+                .build();
+    }
+
+    private <T> CompletableFuture<HttpResponse<T>> exchange(int url, HttpRequest request, BodyHandler<T> reader) {
         CompletableFuture<HttpResponse<T>> response = new CompletableFuture<>();
         OWN_THREADS.execute(() -> {
             Thread sender = Thread.currentThread();
             CompletableFuture<?> unused = response.whenComplete((answer, failure) -> {
-                if (response.isCancelled()) {
+                if (response.isCancelled() || failure instanceof NodeWatch.SilentException) {
                     sender.interrupt();
                 }
             });
             try {
-                response.complete(http.send(request, reader));
+                HttpResponse<T> answer = http.send(request, reader);
+                learn(url, answer);
+                response.complete(answer);
             } catch (IOException | InterruptedException | RuntimeException e) {
                 response.completeExceptionally(e);
             }
@@ -198,143 +283,14 @@ final class Transport {
         return response;
     }
 
+    private CompletableFuture<?> probe(int url) {
+        HttpRequest question =
+                request(url, "/health/live").timeout(options.answerTimeout()).build();
+        return exchange(url, question, BodyHandlers.discarding());
+    }
+
     /** Asks other nodes for their id, in the background: one of them may be down. */
-    private void lookForLeader() {
-        for (int url : nodes.toAsk(System.nanoTime())) {
-            HttpRequest question = request(url, "/health/live")
-                    .timeout(options.answerTimeout())
-                    .build();
-            CompletableFuture<Void> unused =
-                    exchange(question, BodyHandlers.discarding()).thenAccept(answer -> learn(url, answer));
-        }
-    }
-
-    /** One request with all its attempts. These never overlap, so that its fields need no lock. */
-    private final class Attempt {
-        private final Call call;
-        private final BodyHandler<byte[]> reader;
-        private final CompletableFuture<HttpResponse<byte[]>> result = new CompletableFuture<>();
-        private final long giveUpNanos;
-        private final int first;
-        private int tried;
-
-        Attempt(Call call, BodyHandler<byte[]> reader) {
-            this.call = call;
-            this.reader = reader;
-            this.first = call.isForLeader() ? nodes.leader() : nodes.any();
-            this.giveUpNanos =
-                    System.nanoTime() + call.hold().plus(options.retryFor()).toNanos();
-        }
-
-        CompletableFuture<HttpResponse<byte[]>> begin() {
-            next();
-            return result;
-        }
-
-        private void next() {
-            int url = (first + tried) % urls.size();
-            CompletableFuture<HttpResponse<byte[]>> exchange = exchange(request(url), reader);
-            // Cancelling closes the connection, so that the server leases no messages to it.
-            CompletableFuture<HttpResponse<byte[]>> unused = result.whenComplete((answer, failure) -> {
-                if (result.isCancelled()) {
-                    exchange.cancel(true);
-                }
-            });
-            CompletableFuture<HttpResponse<byte[]>> unusedToo = exchange.whenComplete((answer, failure) -> {
-                tried++;
-                if (failure != null) {
-                    failed(url, unwrapped(failure));
-                } else {
-                    answered(url, answer);
-                }
-            });
-        }
-
-        private HttpRequest request(int url) {
-            HttpRequest.Builder request =
-                    Transport.this.request(url, call.path()).timeout(call.hold().plus(options.answerTimeout()));
-            byte[] body = call.body();
-            if (body == null) {
-                return request.method(call.method(), BodyPublishers.noBody()).build();
-            }
-            return request.header("Content-Type", "application/json")
-                    .method(call.method(), BodyPublishers.ofByteArray(body))
-                    .build();
-        }
-
-        private void answered(int url, HttpResponse<byte[]> answer) {
-            learn(url, answer);
-            if (answer.statusCode() == 503 && call.repeatable() && mayTryAgain()) {
-                nodes.failed(url);
-                goOn(retryAfterMillis(answer));
-                return;
-            }
-            if (call.isForLeader()) {
-                lookForLeader();
-            }
-            result.complete(answer);
-        }
-
-        private void failed(int url, Throwable failure) {
-            if (failure instanceof IOException && !result.isDone()) {
-                nodes.failed(url);
-            }
-            boolean tls = failure instanceof SSLHandshakeException;
-            boolean neverSent =
-                    tls || failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException;
-            if (failure instanceof IOException && (neverSent || call.repeatable()) && mayTryAgain()) {
-                goOn(PAUSE_MILLIS);
-                return;
-            }
-            String asked = "no answer from " + urls.stream().map(URI::toString).collect(Collectors.joining(", "))
-                    + " after " + tried + (tried == 1 ? " try (" : " tries (") + reason(failure) + ")";
-            String code = tls
-                    ? PenstockException.TLS
-                    : neverSent ? PenstockException.UNREACHABLE : PenstockException.NO_ANSWER;
-            result.completeExceptionally(new PenstockException(0, code, asked, "", failure));
-        }
-
-        /**
-         * Explains a failure: the JDK's message does not say whether the connection was refused or the name is unknown.
-         */
-        private static String reason(Throwable failure) {
-            for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-                if (cause instanceof UnresolvedAddressException) {
-                    return "unknown host";
-                }
-                if (cause.getMessage() != null) {
-                    return cause.getMessage();
-                }
-            }
-            return failure instanceof ConnectException
-                    ? "connection refused"
-                    : failure.getClass().getSimpleName();
-        }
-
-        /** Tries each node once, and then again until the time limit. */
-        private boolean mayTryAgain() {
-            return !result.isDone() && (tried < urls.size() || System.nanoTime() < giveUpNanos);
-        }
-
-        private void goOn(long pauseMillis) {
-            if (tried % urls.size() != 0) {
-                next();
-                return;
-            }
-            CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS, OWN_THREADS)
-                    .execute(this::next);
-        }
-    }
-
-    private static long retryAfterMillis(HttpResponse<byte[]> answer) {
-        String seconds = answer.headers().firstValue("Retry-After").orElse("");
-        return seconds.matches("[0-9]{1,4}")
-                ? Math.max(PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, Long.parseLong(seconds) * 1_000))
-                : PAUSE_MILLIS;
-    }
-
-    private static Throwable unwrapped(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return failure instanceof CompletionException && cause != null ? cause : failure;
+    void lookForLeader() {
+        nodes.toAsk(System.nanoTime()).forEach(url -> watch(url).probe());
     }
 }

@@ -3,12 +3,17 @@ package dev.penstock.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -137,6 +142,8 @@ class FailOverTest {
         String leader = "penstock-leader: n2";
         first.otherwise(request -> new FakeNode.Response(200, GROUP, List.of("penstock-node: n1", leader)));
         second.otherwise(request -> new FakeNode.Response(200, GROUP, List.of("penstock-node: n2", leader)));
+        first.probedAs(List.of("penstock-node: n1", leader));
+        second.probedAs(List.of("penstock-node: n2", leader));
         PenstockClient client = client(Duration.ZERO, first.url(), second.url());
         while (!second.asked().contains("GET /v1/groups/g")) {
             client.group("g");
@@ -185,6 +192,56 @@ class FailOverTest {
                     .contains("connection refused")
                     .doesNotContain("secret");
         });
+    }
+
+    @Test
+    void shouldRepeatAReceiveWhoseProxyHasLostItsNode() {
+        PenstockClient client = client(Duration.ZERO, first.url(), second.url());
+        first.responses(502, "<html>");
+        second.responses(200, "{\"messages\":[]}");
+
+        assertThat(client.receive("g", ReceiveOptions.upTo(1)).messages()).isEmpty();
+    }
+
+    @Test
+    void shouldGoOnAfterABalancerHasClosedTheConnectionDuringTheHandshake() throws Exception {
+        try (ServerSocket balancer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            // given
+            Thread.startVirtualThread(() -> closeEachConnection(balancer));
+            PenstockClient client = client(Duration.ZERO, URI.create("https://127.0.0.1:" + balancer.getLocalPort()));
+
+            // when
+            try (GroupConsumer consumer = client.consumer("g", message -> {}, ConsumeOptions.defaults())) {
+                Thread.startVirtualThread(consumer);
+
+                // then
+                assertThat(consumer.awaitStart().phase()).isEqualTo(ConsumerState.Phase.FAILING);
+            }
+        }
+    }
+
+    private static void closeEachConnection(ServerSocket balancer) {
+        while (!balancer.isClosed()) {
+            try (Socket connection = balancer.accept()) {
+                int _ = connection.getInputStream().read(new byte[65_536]);
+            } catch (IOException e) {
+                // The test has closed the balancer, or the client its connection.
+            }
+        }
+    }
+
+    @Test
+    void shouldPauseBrieflyDuringAnElectionAndLongerInAnOutage() {
+        Retries retries = new Retries(fault -> {});
+        long nowNanos = System.nanoTime();
+
+        List<Long> pauses = LongStream.range(0, 200)
+                .mapToObj(tenths -> retries.nextPauseMillis(nowNanos + TimeUnit.MILLISECONDS.toNanos(100 * tenths)))
+                .toList();
+
+        assertThat(pauses.getFirst()).isZero();
+        assertThat(pauses.subList(0, 50)).allMatch(millis -> millis <= 200);
+        assertThat(pauses).anyMatch(millis -> millis > 1_000);
     }
 
     @Test

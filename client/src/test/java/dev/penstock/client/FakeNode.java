@@ -29,6 +29,7 @@ final class FakeNode implements AutoCloseable {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private volatile Function<String, Response> otherwise =
             request -> new Response(500, "{\"code\":\"UNEXPECTED\"}", List.of());
+    private volatile Response probed = new Response(200, "", List.of());
 
     FakeNode() {
         try {
@@ -52,11 +53,17 @@ final class FakeNode implements AutoCloseable {
         return this;
     }
 
+    /** Sets the header fields of the response to a probe. */
+    FakeNode probedAs(List<String> headers) {
+        probed = new Response(200, "", headers);
+        return this;
+    }
+
     URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** Each request as {@code METHOD path body}. */
+    /** Each request as {@code METHOD path body}, except for the probes, which a client sends whenever a response is late. */
     List<String> asked() {
         return asked;
     }
@@ -65,6 +72,10 @@ final class FakeNode implements AutoCloseable {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         String token = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         String request = (exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body).strip();
+        if (request.equals("GET /health/live")) {
+            respond(exchange, probed);
+            return;
+        }
         asked.add(request);
         if (!token.equals("Bearer id.secret")) {
             reply(exchange, 401, "{\"code\":\"UNAUTHENTICATED\"}".getBytes(StandardCharsets.UTF_8));
@@ -74,6 +85,10 @@ final class FakeNode implements AutoCloseable {
         if (answer == null) {
             answer = otherwise.apply(request);
         }
+        respond(exchange, answer);
+    }
+
+    private static void respond(HttpExchange exchange, Response answer) throws IOException {
         if (answer.status() < 0) {
             return;
         }

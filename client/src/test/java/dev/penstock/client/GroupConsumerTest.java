@@ -49,7 +49,7 @@ class GroupConsumerTest {
     private GroupConsumer consumer(MessageHandler handler, ConsumeOptions options) {
         return new GroupConsumer(
                 client,
-                () -> new ReceiveSocket(Duration.ZERO, () -> true, () -> {}),
+                repeater -> InMemorySocket.listener(Duration.ZERO, () -> {}),
                 "work",
                 handler,
                 options,
@@ -359,6 +359,22 @@ class GroupConsumerTest {
         assertThatThrownBy(() -> ConsumeOptions.defaults().batch(1_001)).hasMessageContaining("1 to 1,000");
         assertThatThrownBy(() -> ConsumeOptions.defaults().timeout(Duration.ofSeconds(-1)))
                 .hasMessageContaining("1 ms to 24 days");
+    }
+
+    @Test
+    void shouldFetchAndReleaseTheMessagesOfALostResponseWhenItStops() {
+        node.responses(200, "{\"visibility_timeout\":\"300s\"}")
+                .responses(500, "{\"code\":\"INTERNAL\"}")
+                .responses(200, "{\"messages\":[" + message(1) + "]}")
+                .responses(200, "{\"results\":[]}");
+        GroupConsumer[] consumer = new GroupConsumer[1];
+        consumer[0] = consumer(message -> {}, ConsumeOptions.defaults().onRetry(fault -> consumer[0].stop()));
+
+        consumer[0].run();
+
+        assertThat(asked("receive")).map(request -> request.contains("wait")).containsExactly(true, false);
+        assertThat(asked("release")).singleElement().asString().contains("r1");
+        assertThat(asked("ack")).isEmpty();
     }
 
     @Test

@@ -2,8 +2,10 @@ package dev.penstock.client;
 
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A connection that keeps what is sent over it. */
@@ -11,6 +13,15 @@ final class InMemorySocket implements WebSocket {
 
     final List<String> sent = new ArrayList<>();
     final CompletableFuture<Void> aborted = new CompletableFuture<>();
+
+    /** Returns a socket whose node is never silent, and whose consumer gives up a receive that has failed. */
+    static ReceiveSocket listener(Duration timeout, Runnable onTimeout) {
+        return new ReceiveSocket(timeout, () -> true, onTimeout, livingNode(), attempt -> Optional.empty());
+    }
+
+    static NodeWatch livingNode() {
+        return new NodeWatch(() -> CompletableFuture.completedFuture(null), () -> {});
+    }
 
     @Override
     public CompletableFuture<WebSocket> sendText(CharSequence data, boolean last) {

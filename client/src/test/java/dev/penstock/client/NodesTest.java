@@ -2,6 +2,7 @@ package dev.penstock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,24 @@ class NodesTest {
         nodes.failed(1);
         nodes.failed(2);
         assertThat(nodes.any()).isZero();
+    }
+
+    @Test
+    void shouldAvoidASilentUrlUntilItRespondsAlthoughOthersNameItAsTheLeader() {
+        nodes.answered(0, "n1", "n1");
+        nodes.fellSilent(0);
+        nodes.answered(1, "n2", "n1");
+        nodes.failed(1);
+        nodes.failed(2);
+        BitSet others = new BitSet();
+        others.set(1, 3);
+
+        assertThat(nodes.leader()).isEqualTo(1);
+        assertThat(nodes.after(2, others, false)).isNegative();
+        assertThat(nodes.after(2, others, true)).isZero();
+
+        nodes.answered(0, "n1", "n1");
+        assertThat(nodes.leader()).isZero();
     }
 
     @Test

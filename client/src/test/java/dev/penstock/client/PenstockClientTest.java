@@ -306,7 +306,7 @@ class PenstockClientTest {
 
     @Test
     void shouldTellHealth() {
-        node.responses(200, "{}").responses(503, "{}");
+        node.responses(503, "{}");
         assertThat(client.isHealthy("live")).isTrue();
         assertThat(client.isHealthy("ready")).isFalse();
     }

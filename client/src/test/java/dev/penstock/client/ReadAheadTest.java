@@ -179,16 +179,16 @@ class ReadAheadTest {
 
         assertThat(requests.take()).contains("/extend", "r1");
         silent.close();
+        assertThat(received.join().messages()).isEmpty();
         brief.close();
 
-        assertThat(received.join().messages()).isEmpty();
         assertThat(requests).contains("POST /v1/groups/work/ack {\"receipts\":[\"r1\"]}");
     }
 
     @Test
     void shouldLeaveANodeWhoseSocketIsSilent() {
         AtomicBoolean left = new AtomicBoolean();
-        ReceiveSocket silent = new ReceiveSocket(Duration.ofMillis(1), () -> true, () -> left.set(true));
+        ReceiveSocket silent = InMemorySocket.listener(Duration.ofMillis(1), () -> left.set(true));
 
         assertThat(leases.carry(silent, ReceiveOptions.upTo(10)).join().messages())
                 .isEmpty();
@@ -233,7 +233,7 @@ class ReadAheadTest {
     }
 
     private ReceiveSocket connect() {
-        ReceiveSocket socket = new ReceiveSocket(LEASE, () -> true, () -> {});
+        ReceiveSocket socket = InMemorySocket.listener(LEASE, () -> {});
         sockets.add(socket);
         return socket;
     }

@@ -32,6 +32,7 @@ public final class DelayRelay implements AutoCloseable {
     private final AtomicLong bytes = new AtomicLong();
     private volatile long oneWayNanos;
     private volatile long nanosPerByte;
+    private volatile boolean losesResponses;
 
     /** What one read has returned. It is empty at the end of the stream. */
     @SuppressWarnings("ArrayRecordComponent")
@@ -72,6 +73,11 @@ public final class DelayRelay implements AutoCloseable {
         forgotten.addAll(sockets);
     }
 
+    /** Passes no more bytes to the clients, also on new connections. Their requests still reach the server. */
+    public void loseResponses() {
+        losesResponses = true;
+    }
+
     /** Returns the number of bytes that have passed in both directions. */
     public long bytes() {
         return bytes.get();
@@ -80,6 +86,11 @@ public final class DelayRelay implements AutoCloseable {
     /** Returns the number of round trips that have reached the server, summed over all connections. */
     public int roundTrips() {
         return roundTrips.stream().mapToInt(AtomicInteger::get).sum();
+    }
+
+    /** Returns the number of round trips of the first connection alone. */
+    public int roundTripsOfFirstConnection() {
+        return roundTrips.getFirst().get();
     }
 
     private void connect(Socket accepted, int targetPort) throws IOException {
@@ -128,7 +139,8 @@ public final class DelayRelay implements AutoCloseable {
     private void deliver(Segment segment, Side to) throws IOException {
         waitUntil(segment.dueNanos());
         waitUntil(System.nanoTime() + segment.bytes().length * nanosPerByte);
-        if (!forgotten.contains(to.socket())) {
+        boolean isLost = losesResponses && to.socket().getLocalPort() == port();
+        if (!isLost && !forgotten.contains(to.socket())) {
             to.received().set(segment.roundTrip());
             bytes.addAndGet(segment.bytes().length);
             to.socket().getOutputStream().write(segment.bytes());

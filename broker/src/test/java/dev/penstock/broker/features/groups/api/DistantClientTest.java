@@ -64,7 +64,8 @@ class DistantClientTest {
         try (EventStream events = client.follow("main", FollowOptions.at("earliest"))) {
             assertThat(StreamSupport.stream(events.spliterator(), false).limit(BACKLOG))
                     .hasSize(BACKLOG);
-            assertThat(relay.roundTrips()).isEqualTo(1);
+            // On a busy machine, the client probes the node on another connection.
+            assertThat(relay.roundTripsOfFirstConnection()).isEqualTo(1);
         }
     }
 

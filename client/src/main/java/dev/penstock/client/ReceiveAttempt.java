@@ -1,0 +1,80 @@
+package dev.penstock.client;
+
+import java.net.http.HttpRequest;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * One receive with all its repetitions. They have the same id, so a repetition gets the messages of a response that was lost.
+ * Thread-safe.
+ */
+final class ReceiveAttempt {
+
+    static final String ID_HEADER = "Penstock-Attempt-Id";
+
+    /** The value of {@code Prefer} on a socket. It also allows larger receives, and ranges of receipts. */
+    static final String COMPACT = "compact, compact-2";
+
+    private final String id;
+    private final ReceiveOptions options;
+    private final boolean isOfSocket;
+    private final AtomicInteger sent;
+    private volatile boolean mayHoldLeases;
+
+    private ReceiveAttempt(String id, ReceiveOptions options, boolean isOfSocket) {
+        this.id = id;
+        this.options = options;
+        this.isOfSocket = isOfSocket;
+        this.sent = new AtomicInteger(isOfSocket ? 1 : 0);
+        this.mayHoldLeases = isOfSocket;
+    }
+
+    static ReceiveAttempt of(ReceiveOptions options) {
+        return new ReceiveAttempt(newId(), options, false);
+    }
+
+    /**
+     * Returns the attempt of a receive that has failed on a socket.
+     *
+     * @param number the position of the receive on its socket, from 1
+     */
+    static ReceiveAttempt ofSocket(String socketId, long number, ReceiveOptions options) {
+        return new ReceiveAttempt(socketId + "." + number, options, true);
+    }
+
+    static String newId() {
+        return UUID.randomUUID().toString();
+    }
+
+    ReceiveOptions options() {
+        return options;
+    }
+
+    boolean isOfSocket() {
+        return isOfSocket;
+    }
+
+    /** Makes this request the next one of the attempt. */
+    void addHeaders(HttpRequest.Builder request) {
+        request.header(ID_HEADER, id).header("Penstock-Attempt-Number", Integer.toString(sent.incrementAndGet()));
+        if (isOfSocket) {
+            request.header("Prefer", COMPACT);
+        }
+    }
+
+    /** Notes that a request may have been applied although its messages have not arrived. */
+    void outcomeUnknown() {
+        mayHoldLeases = true;
+    }
+
+    /** Notes that the client has closed the connection of a request. A living node then releases the messages of a first try only. */
+    void cutOff(boolean isNodeSilent) {
+        if (isNodeSilent || sent.get() > 1) {
+            outcomeUnknown();
+        }
+    }
+
+    boolean mayHoldLeases() {
+        return mayHoldLeases;
+    }
+}
