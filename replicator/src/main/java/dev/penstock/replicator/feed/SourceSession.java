@@ -43,6 +43,7 @@ public interface SourceSession extends AutoCloseable {
 
     SlotUse slotUse() throws SourceFault;
 
+    /** Ends that reader, and waits a moment for it to leave the slot. */
     void terminate(SlotHolder holder) throws SourceFault;
 
     /** Streams from {@code from} or the slot's position, whichever is later. Once per session. */

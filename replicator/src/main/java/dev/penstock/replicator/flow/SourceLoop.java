@@ -13,6 +13,7 @@ import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.ForeignText;
+import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceState;
 import java.time.Clock;
 import java.util.Map;
@@ -237,7 +238,9 @@ final class SourceLoop {
         if (board.status().state() == State.IDLE) {
             board.connecting();
         }
-        SourceSession connected = server.connect();
+        // Until the slot is known to be this cluster's, a reader with a name like ours may belong to another cluster.
+        boolean ownsSlot = hasSlot && log.slotClaim() == SlotClaim.NONE;
+        SourceSession connected = ownsSlot ? server.connectAsReader(takeoverCheck::isPredecessor) : server.connect();
         session = connected;
         opener = new SourceOpener(config, log, connected, takeoverCheck, wake);
         phase = Phase.OPENING;

@@ -62,6 +62,13 @@ final class SourceOpener {
             Outcomes.accepted(done, awaitedFor);
         }
         Optional<SourceState> known = log.state();
+        if (!leadershipConfirmed && ownsSlot(known)) {
+            // A deposed leader whose successor has just ended its connection would find the slot free, and take it
+            // back.
+            leadershipConfirmed = true;
+            await(log.confirmLeadership(), "confirming that this node still leads");
+            return null;
+        }
         // After the log's state was read: the server has at least the WAL that it had sent before that.
         ServerFacts connected = session.identify();
         server = connected;
@@ -83,6 +90,12 @@ final class SourceOpener {
             return null;
         }
         return stream(state, connected, nowNanos);
+    }
+
+    private boolean ownsSlot(Optional<SourceState> known) {
+        return known.isPresent()
+                && known.get().phase() != SourceState.Phase.INTENT
+                && log.slotClaim() == SlotClaim.NONE;
     }
 
     /** Connected server; null before it was identified. */
@@ -255,11 +268,7 @@ final class SourceOpener {
             return null;
         }
         if (!leadershipConfirmed) {
-            // A deposed leader whose successor has just ended its connection would find the slot free, and take it
-            // back.
-            leadershipConfirmed = true;
-            await(log.confirmLeadership(), "confirming that this node still leads");
-            return null;
+            return null; // The claim was settled during this step.
         }
         CommitOrder order = new CommitOrder(state, log.commitAt(state.last()));
         try {

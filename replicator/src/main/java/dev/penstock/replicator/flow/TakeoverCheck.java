@@ -36,6 +36,10 @@ final class TakeoverCheck {
         return name.evaluate(applicationName, log.history());
     }
 
+    boolean isPredecessor(String applicationName) {
+        return evaluate(applicationName) == ReaderName.Verdict.PREDECESSOR;
+    }
+
     /** Refuses a slot that exists to a new source, if another cluster reads it or anybody has read it. */
     void checkAdoption(SourceSession session) throws SourceFault {
         SlotClaim claim = log.slotClaim();

@@ -6,16 +6,21 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.feed.SourceSession;
+import dev.penstock.replicator.feed.SourceSession.SlotHolder;
 import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.documents.PgDocuments;
 import dev.penstock.replicator.postgres.documents.SharedConnections;
 import dev.penstock.replicator.postgres.rows.PgRowReader;
 import dev.penstock.replicator.postgres.slot.CreationLimit;
+import dev.penstock.replicator.postgres.slot.SlotAdmin;
 import dev.penstock.replicator.render.NumberForms;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /** Opens sessions to one Postgres, and cuts them from another thread. */
 public final class PgServer implements SourceServer {
@@ -24,6 +29,7 @@ public final class PgServer implements SourceServer {
     private final CreationLimit creationLimit = new CreationLimit();
     private final List<Connection> open = new ArrayList<>();
     private final SharedConnections ofDocuments;
+    private final AtomicBoolean isFirstReader = new AtomicBoolean(true);
     private boolean aborted;
 
     public PgServer(PgSettings settings) {
@@ -33,16 +39,48 @@ public final class PgServer implements SourceServer {
 
     @Override
     public SourceSession connect() throws SourceFault {
-        Connection admin = kept(PgConnections.admin(settings));
+        return session(kept(PgConnections.admin(settings)), admin -> replication());
+    }
+
+    /** Only the first attempt logs in twice at once, because a server may count each wrong password against the role. */
+    @Override
+    public SourceSession connectAsReader(Predicate<String> isPredecessor) throws SourceFault {
+        EarlyLogin early = isFirstReader.getAndSet(false)
+                ? EarlyLogin.start(settings, this::replication, this::discard)
+                : EarlyLogin.none();
+        try (early) {
+            return session(kept(PgConnections.admin(settings)), admin -> {
+                Optional<SlotHolder> holder = SlotAdmin.holder(settings, admin);
+                if (holder.isPresent() && isPredecessor.test(holder.get().applicationName())) {
+                    SlotAdmin.terminate(settings, admin, holder.get());
+                }
+                Optional<Connection> ready = early.take();
+                return ready.isPresent() ? ready.get() : replication();
+            });
+        }
+    }
+
+    private interface SecondLogin {
+        Connection after(Connection admin) throws SourceFault;
+    }
+
+    private SourceSession session(Connection admin, SecondLogin replication) throws SourceFault {
         try {
-            Connection replication = kept(PgConnections.replication(settings));
-            return new PgSession(settings, admin, replication, creationLimit, this::forget);
-        } catch (SourceFault e) {
+            return new PgSession(settings, admin, replication.after(admin), creationLimit, this::forget);
+        } catch (SourceFault | RuntimeException e) {
             // Only this connection: the others serve the stream and the backfills.
-            forget(admin);
-            PgConnections.abort(admin);
+            discard(admin);
             throw e;
         }
+    }
+
+    private Connection replication() throws SourceFault {
+        return kept(PgConnections.replication(settings));
+    }
+
+    private void discard(Connection connection) {
+        forget(connection);
+        PgConnections.abort(connection);
     }
 
     @Override

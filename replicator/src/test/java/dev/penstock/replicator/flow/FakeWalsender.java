@@ -28,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,9 @@ final class FakeWalsender {
     int waits;
 
     int resentTransactions;
+
+    /** Refuses one connection in twenty. */
+    boolean isSometimesAway = true;
 
     /** @param confirmations receives each confirmed position before it takes effect */
     FakeWalsender(SplittableRandom random, Consumer<Lsn> confirmations) {
@@ -156,10 +160,19 @@ final class FakeWalsender {
         return new SourceServer() {
             @Override
             public SourceSession connect() throws SourceFault {
-                if (random.nextInt(20) == 0) {
+                if (random.nextInt(20) == 0 && isSometimesAway) {
                     throw new SourceFault.Retry("unreachable", "the fake server is away");
                 }
                 return new Session(applicationName);
+            }
+
+            @Override
+            public SourceSession connectAsReader(Predicate<String> isPredecessor) throws SourceFault {
+                SourceSession session = connect();
+                if (reader != null && isPredecessor.test(readerName)) {
+                    cut();
+                }
+                return session;
             }
 
             @Override

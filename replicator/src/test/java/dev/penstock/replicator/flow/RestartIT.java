@@ -96,6 +96,30 @@ class RestartIT {
                         "insert public.t key={\"id\":4} {\"id\":4}");
     }
 
+    @Test
+    void shouldTakeTheLastWalsenderFromAPredecessor() throws Exception {
+        // given: a predecessor that keeps its connection, on a server with one walsender
+        postgres.stop();
+        postgres.start("max_wal_senders=1");
+        postgres.execute("insert into t values (1)");
+        awaitEvents(1);
+
+        try (Replicator deposed = replicator) {
+            // when
+            lead(2);
+
+            // then
+            SourceHarness.awaitState(replicator, SourceStatus.State.STREAMING);
+            SourceHarness.awaitCode(deposed, "too_many_connections");
+            postgres.execute("insert into t values (2)");
+            awaitEvents(2);
+            assertThat(postgres.query("select application_name from pg_stat_replication"))
+                    .singleElement()
+                    .asString()
+                    .contains(":n1:2");
+        }
+    }
+
     /** Promotion of a standby that had everything: another timeline, the same history. */
     @Test
     void shouldGoOnAfterAPromotion() throws Exception {

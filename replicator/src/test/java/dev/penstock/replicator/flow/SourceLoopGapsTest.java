@@ -169,6 +169,7 @@ class SourceLoopGapsTest extends SourceLoopFixture {
 
         // when
         walsender.unsendable = null;
+        walsender.isSometimesAway = false;
         walsender.advanceSlot();
         CompletableFuture<AcceptedGap> accepted = loop.acceptGap();
         pass(5);

@@ -79,8 +79,10 @@ class SourceLoopTest extends SourceLoopFixture {
         // when
         for (int fault = 0; fault < 12; fault++) {
             gate.failing = false;
+            walsender.holdsBack = true;
             stream();
             gate.failing = true;
+            walsender.holdsBack = false;
             waited = untilRetrying();
             nowNanos += waited;
         }

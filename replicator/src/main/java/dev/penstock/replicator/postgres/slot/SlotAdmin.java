@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Facts, creation, removal and reader of the slot. One thread. */
 public final class SlotAdmin {
@@ -40,6 +42,18 @@ public final class SlotAdmin {
                     where datname = pg_catalog.current_database() and application_name is not null
                       and state_change > pg_catalog.now() - interval '10 seconds')
             """;
+
+    /** Another process may have the pid by now, so only the slot's current reader is terminated, and only under the same name. */
+    private static final String TERMINATE = """
+            select pg_catalog.pg_terminate_backend(s.active_pid)
+            from pg_catalog.pg_replication_slots s join pg_catalog.pg_stat_activity a on a.pid = s.active_pid
+            where s.slot_name = ? and s.active_pid = ? and a.application_name = ?
+            """;
+
+    /** A walsender ends within milliseconds. The timeout of pg_terminate_backend is of no use, because it waits in steps of 100 ms. */
+    private static final long TERMINATE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long TERMINATE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final String NO_FILE = "58P01";
 
@@ -217,15 +231,30 @@ public final class SlotAdmin {
     }
 
     public void terminate(SlotHolder holder) throws SourceFault {
-        // Another process may have the pid by now: only the slot's current reader is terminated.
-        String sql = "select pg_catalog.pg_terminate_backend(active_pid) from pg_catalog.pg_replication_slots"
-                + " where slot_name = ? and active_pid = ?";
-        try (PreparedStatement statement = admin.prepareStatement(sql)) {
+        terminate(settings, admin, holder);
+    }
+
+    /**
+     * Signals the reader until it has left the slot, or the time is over. One signal is not enough for a walsender whose socket is
+     * full, because it then blocks while it sends the error.
+     */
+    public static void terminate(PgSettings settings, Connection admin, SlotHolder holder) throws SourceFault {
+        long untilNanos = System.nanoTime() + TERMINATE_NANOS;
+        try (PreparedStatement statement = admin.prepareStatement(TERMINATE)) {
             statement.setString(1, settings.slot());
             statement.setInt(2, holder.pid());
-            statement.execute();
+            statement.setString(3, holder.applicationName());
+            while (hasRow(statement) && System.nanoTime() - untilNanos < 0) {
+                LockSupport.parkNanos(TERMINATE_PAUSE_NANOS);
+            }
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "ending the predecessor that reads slot '" + settings.slot() + "'");
+        }
+    }
+
+    private static boolean hasRow(PreparedStatement query) throws SQLException {
+        try (ResultSet row = query.executeQuery()) {
+            return row.next();
         }
     }
 }
