@@ -1,138 +1,173 @@
 package dev.penstock.raft;
 
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.util.List;
-import java.util.OptionalInt;
+import dev.penstock.raft.RaftConfig.Timeouts;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.Candidacy;
-import org.apache.ratis.thirdparty.io.grpc.Attributes;
-import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
-import org.apache.ratis.util.NetUtils;
-import org.jspecify.annotations.Nullable;
+import org.apache.ratis.server.impl.Candidacy.Contact;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a leader whose process has ended without waiting for the election time-out: its connections end, and its port
- * refuses a new one. A leader that is cut off, or whose machine is down, refuses nothing. Thread-safe.
+ * Replaces a leader that has ended or fallen silent, as a rule in one term:
+ * docs/internals/decisions.md#followers-agree-on-a-candidate. Ratis' own timer goes on, and elects a leader wherever this class
+ * gives up. It works on the thread {@code penstock-leader-loss}, which is never interrupted, because it writes the vote.
  */
-final class LeaderLoss extends ServerTransportFilter {
+final class LeaderLoss implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLoss.class);
+    private static final long NO_TERM = -1;
 
-    /** An election takes less: two followers that stand at once would take votes from each other. */
-    private static final long TURN_MILLIS = 200;
+    /** The pause before voters are asked again, who may not have missed the leader yet. */
+    private static final long RETRY_MILLIS = 20;
 
-    /** A node that has just started may lack entries, and is slow until its code is compiled. */
+    /** A node that has just started is slow until its code is compiled, so it lets the others ask first. */
     private static final long NEW_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    private static final int CONNECT_MILLIS = 1_000;
+    private static final long NEW_DELAY_MILLIS = 100;
 
-    private final RaftGroupId groupId;
+    /** A thread that wakes this late was paused, and the leader's requests may be waiting for its process. As in Ratis. */
+    private static final long PAUSED_MILLIS = 300;
+
+    private final RaftServer.Division member;
+    private final Candidacy candidacy;
+    private final Timeouts timeouts;
+    private final Runnable onMissed;
     private final long startedNanos = System.nanoTime();
-    private final AtomicBoolean looking = new AtomicBoolean();
-    private volatile @Nullable RaftServer server;
-    private volatile Function<RaftPeer, String> addresses = RaftPeer::getAddress;
+    private final Semaphore wake = new Semaphore(0);
+    private volatile long endedTerm = NO_TERM;
+    private volatile long endedNanos;
+    private volatile boolean closed;
+    private long preparedTerm = NO_TERM;
+    private long timeoutMillis;
 
-    LeaderLoss(RaftGroupId groupId) {
-        this.groupId = groupId;
+    /** @param onMissed runs when this node has stopped believing in the leader */
+    LeaderLoss(RaftServer.Division member, Timeouts timeouts, Runnable onMissed) {
+        this.member = member;
+        this.candidacy = new Candidacy(member);
+        this.timeouts = timeouts;
+        this.onMissed = onMissed;
     }
 
-    /** @param raftAddresses gives the address at which this node reaches a peer */
-    void watch(RaftServer started, Function<RaftPeer, String> raftAddresses) {
-        addresses = raftAddresses;
-        server = started;
+    void start() {
+        RaftThreads.daemon(this::run, "penstock-leader-loss").start();
+    }
+
+    /** The process that led in this term has ended. Called by any thread. */
+    void ended(long term) {
+        endedNanos = System.nanoTime();
+        endedTerm = term;
+        wake.release();
     }
 
     @Override
-    public void transportTerminated(Attributes transport) {
-        RaftServer watched = server;
-        if (watched == null || !looking.compareAndSet(false, true)) {
-            return;
-        }
-        Thread look = new Thread(() -> look(watched), "penstock-leader-loss");
-        look.setDaemon(true);
-        look.start();
+    public void close() {
+        closed = true;
+        wake.release();
     }
 
-    private void look(RaftServer watched) {
+    private void run() {
         try {
-            RaftServer.Division member = watched.getDivision(groupId);
-            RaftPeerId leader = member.getInfo().getLeaderId();
-            RaftPeer peer = leader == null ? null : member.getRaftConf().getPeer(leader);
-            if (peer != null && member.getInfo().isFollower() && hasEnded(peer)) {
-                LOG.info("The process of leader {} has ended", leader);
-                replace(leader, member);
+            long restMillis = 0;
+            while (!closed) {
+                long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(restMillis);
+                boolean woken = wake.tryAcquire(restMillis, TimeUnit.MILLISECONDS);
+                boolean paused = !woken && millisSince(dueNanos) > PAUSED_MILLIS;
+                restMillis = paused ? timeouts.electionMinMillis() : look();
             }
-        } catch (IOException e) {
-            LOG.debug("This node is stopping", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            looking.set(false);
+        } catch (RuntimeException e) {
+            if (!closed) {
+                LOG.error("This node no longer watches the leader, so it is slower to replace one", e);
+            }
         }
     }
 
-    private boolean hasEnded(RaftPeer peer) {
-        InetSocketAddress address = NetUtils.createSocketAddr(addresses.apply(peer));
-        try (Socket socket = new Socket()) {
-            socket.connect(address, CONNECT_MILLIS);
-            return false;
-        } catch (ConnectException refused) {
-            return true;
-        } catch (IOException unreachable) {
-            return false;
+    /** Returns the time until the leader can be missed at the earliest, in milliseconds. */
+    private long look() throws InterruptedException {
+        Contact last = candidacy.lastContact().orElse(null);
+        RaftPeerId leader = member.getInfo().getLeaderId();
+        if (last == null || leader == null) {
+            return timeouts.electionMinMillis();
         }
+        if (last.term() != preparedTerm) {
+            prepare(leader, last.term());
+        }
+        // The last requests of an ended leader can arrive a moment later. One that is still heard after that is alive.
+        boolean ended = last.term() == endedTerm && millisSince(endedNanos) < timeouts.electionMinMillis();
+        long silentMillis = last.at().elapsedTimeMs();
+        if (!ended && silentMillis < timeoutMillis) {
+            return timeoutMillis - silentMillis;
+        }
+        Optional<Contact> missed = closed ? Optional.empty() : candidacy.forgetLeader(last);
+        if (missed.isPresent()) {
+            if (ended) {
+                LOG.info("The process of leader {} has ended", leader);
+            } else {
+                LOG.info("Leader {} has been silent for {} ms", leader, silentMillis);
+            }
+            onMissed.run();
+            replace(leader, missed.get(), ended && System.nanoTime() - startedNanos < NEW_NANOS ? NEW_DELAY_MILLIS : 0);
+        }
+        return RETRY_MILLIS;
     }
 
-    /** Stands when it is this follower's turn, unless another one has won by then, or is still asking for votes. */
-    private void replace(RaftPeerId leader, RaftServer.Division member) throws InterruptedException {
-        DivisionInfo info = member.getInfo();
-        long term = info.getCurrentTerm();
-        List<String> members = member.getRaftConf().getCurrentPeers().stream()
-                .map(peer -> peer.getId().toString())
-                .toList();
-        boolean isNew = System.nanoTime() - startedNanos < NEW_NANOS;
-        OptionalInt turn = turn(members, member.getId().toString(), leader.toString(), isNew);
-        if (turn.isEmpty()) {
-            return;
-        }
-        TimeUnit.MILLISECONDS.sleep(TURN_MILLIS * turn.getAsInt());
-        while (info.isAlive() && info.isFollower() && isWithoutLeader(info, leader)) {
-            if (info.getCurrentTerm() == term) {
-                Candidacy.stand(member);
+    /** Draws the term's timeout, and opens the connections to the other followers with a pre-vote that they refuse. */
+    private void prepare(RaftPeerId leader, long term) {
+        preparedTerm = term;
+        // Ratis' timer seldom fires in the lower half of the range, so a short pause of the leader is as harmless as
+        // without this class.
+        long middleMillis = (timeouts.electionMinMillis() + timeouts.electionMaxMillis()) / 2L;
+        timeoutMillis = ThreadLocalRandom.current().nextLong(middleMillis, timeouts.electionMaxMillis() + 1L);
+        new PreVotes(member, leader, term, null).ask();
+    }
+
+    /** Asks for pre-votes until this node stands, a leader is heard, or the longest election timeout is over. */
+    private void replace(RaftPeerId leader, Contact missed, long delayMillis) throws InterruptedException {
+        long beganNanos = System.nanoTime();
+        long turnMillis = timeouts.electionMinMillis() / 2;
+        Contact known = missed;
+        PreVotes votes = new PreVotes(member, leader, known.term(), candidacy.lastEntry());
+        TimeUnit.MILLISECONDS.sleep(delayMillis);
+        while (millisSince(beganNanos) < timeouts.electionMaxMillis()) {
+            Contact last = contactWithoutLeader().orElse(null);
+            if (last == null) {
                 return;
             }
-            term = info.getCurrentTerm();
-            TimeUnit.MILLISECONDS.sleep(TURN_MILLIS);
+            if (last.equals(known)) {
+                votes.ask();
+                if (votes.awaitMajority(turnMillis) && stand(known, votes)) {
+                    return;
+                }
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            } else {
+                // This node has supported another one, whose turn it is.
+                known = last;
+                votes = new PreVotes(member, leader, known.term(), candidacy.lastEntry());
+                TimeUnit.MILLISECONDS.sleep(turnMillis);
+            }
         }
     }
 
-    private static boolean isWithoutLeader(DivisionInfo info, RaftPeerId former) {
-        RaftPeerId leader = info.getLeaderId();
-        return leader == null || leader.equals(former);
+    /** A node that has supported another one while it was asking stands only if that one gives way. */
+    private boolean stand(Contact beforeAsking, PreVotes votes) {
+        return contactWithoutLeader()
+                .filter(last -> last.equals(beforeAsking) || (last.term() == beforeAsking.term() && votes.winsTie()))
+                .map(candidacy::stand)
+                .orElse(false);
     }
 
-    /**
-     * Number of followers that stand for election before this one: those with a smaller id, or all if this node has just
-     * started. Empty if it is no member: Ratis ends a node that stands before it was added.
-     */
-    static OptionalInt turn(List<String> members, String self, String leader, boolean isNew) {
-        if (!members.contains(self)) {
-            return OptionalInt.empty();
-        }
-        long smaller = members.stream()
-                .filter(id -> !id.equals(leader) && id.compareTo(self) < 0)
-                .count();
-        return OptionalInt.of((int) smaller + (isNew ? members.size() - 1 : 0));
+    private Optional<Contact> contactWithoutLeader() {
+        return candidacy
+                .lastContact()
+                .filter(last -> !closed && member.getInfo().getLeaderId() == null);
+    }
+
+    private static long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 }

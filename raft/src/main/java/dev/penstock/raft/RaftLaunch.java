@@ -78,7 +78,7 @@ final class RaftLaunch {
         directory.markRunning();
     }
 
-    record Built(RaftServer server, RaftMembers members) {}
+    record Built(RaftServer server, RaftMembers members, LeaderPort leaderPort) {}
 
     /** Creates the server and does not start it: listeners must be registered before the machine reports. */
     Built build(
@@ -90,28 +90,30 @@ final class RaftLaunch {
             throws IOException {
         RaftProperties properties = RatisSettings.properties(config, directory.raft());
         RatisSettings.assertSafe(properties);
-        LeaderLoss loss = new LeaderLoss(groupId);
+        LeaderPort leaderPort = new LeaderPort();
         RaftServer built = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(identity.peerId()))
                 .setGroup(RaftGroup.valueOf(groupId, members(book)))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
-                .setParameters(parameters(snapshotCheck, leaders, loss, tls))
+                .setParameters(parameters(snapshotCheck, leaders, leaderPort, tls))
                 .setStateMachine(machine)
                 .build();
         RaftMembers members = new RaftMembers(built.getDivision(groupId), book, tls);
-        loss.watch(built, members::raftAddress);
-        return new Built(built, members);
+        return new Built(built, members, leaderPort);
     }
 
     private Parameters parameters(
-            LargeSnapshotCheck snapshotCheck, List<ServerInterceptor> leaders, LeaderLoss loss, Optional<RaftTls> tls) {
+            LargeSnapshotCheck snapshotCheck,
+            List<ServerInterceptor> leaders,
+            LeaderPort leaderPort,
+            Optional<RaftTls> tls) {
         Parameters parameters = new Parameters();
         AddresseeCheck addressee = new AddresseeCheck(identity.peerId());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> {
             tls.ifPresent(present -> present.guard(server));
             // The last one is asked first.
-            server.addTransportFilter(loss).intercept(snapshotCheck);
+            server.addTransportFilter(leaderPort).intercept(snapshotCheck);
             leaders.forEach(server::intercept);
             return server.intercept(addressee).intercept(new SenderCheck()).intercept(new ServersOnly());
         });

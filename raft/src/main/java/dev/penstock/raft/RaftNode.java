@@ -75,6 +75,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private volatile @Nullable RatisEntryLog entryLog;
     private volatile @Nullable RaftWatch watch;
     private volatile @Nullable WatchdogRounds watchdog;
+    private volatile @Nullable LeaderLoss leaderLoss;
 
     /** @param membersAgree asks whether the other members can apply the lowest feature level that this program serves */
     public RaftNode(
@@ -151,6 +152,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
             directory.markRaftBorn();
             directory.protectIdentity();
             startWatching(newAdmin, newAdapter);
+            watchLeader(newAdmin, parts.leaderPort());
         } catch (IOException e) {
             throw new StartRefused(Reason.DAMAGED, "Raft could not start: " + RaftLaunch.rootMessage(e), e);
         }
@@ -178,6 +180,13 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         watch = newWatch;
         proposer.start();
         new RaftRounds(newWatch, proposer, directory, disk).start(threads, probe, newWatchdog);
+    }
+
+    private void watchLeader(RaftAdmin started, LeaderPort port) {
+        LeaderLoss loss = new LeaderLoss(started.division(), config.timeouts(), () -> threads.onEvents(this::look));
+        port.watch(started.division(), started.members()::raftAddress, loss::ended);
+        leaderLoss = loss;
+        loss.start();
     }
 
     private Optional<RaftTls> openTls() throws StartRefused {
@@ -387,6 +396,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     /** In order: leadership handed over, log and store closed. Bounded in time. */
     @Override
     public void close() {
+        Optional.ofNullable(leaderLoss).ifPresent(LeaderLoss::close);
         boolean inOrder = !abandoned;
         if (inOrder && leaderWatch.leadership().leads() && status().members().size() > 1) {
             boolean handedOver = RaftStop.await(

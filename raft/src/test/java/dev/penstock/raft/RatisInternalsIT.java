@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.impl.AppendChain;
 import org.apache.ratis.server.impl.Appenders;
-import org.apache.ratis.server.impl.Candidacy;
 import org.apache.ratis.server.impl.Resignation;
 import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.AfterAll;
@@ -84,20 +83,6 @@ class RatisInternalsIT {
         cluster.awaitSameState();
 
         assertThat(last.get(chain)).isNotSameAs(before);
-    }
-
-    @Test
-    void shouldStandForElectionWhileTheOthersHearTheLeader() {
-        Member follower = cluster.follower();
-        long term = term(follower);
-
-        await().atMost(TestCluster.PATIENCE).until(() -> {
-            // A heartbeat can end the candidacy before it has raised the term.
-            if (term(follower) == term) {
-                Candidacy.stand(follower.division());
-            }
-            return cluster.leader().filter(leader -> term(leader) > term).isPresent();
-        });
     }
 
     @Test

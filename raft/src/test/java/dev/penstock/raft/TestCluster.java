@@ -53,8 +53,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +66,21 @@ final class TestCluster implements AutoCloseable {
     /** Parts of snapshots that nodes got from leaders, by their ids in Raft: other clusters run at the same time. */
     private static final Map<String, AtomicInteger> SNAPSHOT_PARTS = new ConcurrentHashMap<>();
 
+    /** What runs before a node gets an append or a request for its vote, by its id in Raft. Ratis keeps one hook for all. */
+    private static final Map<String, Consumer<Arrival>> ARRIVALS = new ConcurrentHashMap<>();
+
+    /** @param entries 0 for a heartbeat and a request for a vote */
+    record Arrival(String senderPeerId, int entries) {}
+
     static {
+        for (String request : List.of("RaftServerImpl.appendEntries", "RaftServerImpl.requestVote")) {
+            CodeInjectionForTesting.put(request, (local, remote, arguments) -> {
+                int entries = arguments[1] instanceof AppendEntriesRequestProto append ? append.getEntriesCount() : 0;
+                ARRIVALS.getOrDefault(String.valueOf(local), arrival -> {})
+                        .accept(new Arrival(String.valueOf(remote), entries));
+                return false;
+            });
+        }
         CodeInjectionForTesting.put("RaftServerImpl.installSnapshot", (local, remote, arguments) -> {
             SNAPSHOT_PARTS
                     .computeIfAbsent(String.valueOf(local), id -> new AtomicInteger())
@@ -398,6 +414,11 @@ final class TestCluster implements AutoCloseable {
     static int snapshotParts(NodeIdentity identity) {
         AtomicInteger parts = SNAPSHOT_PARTS.get(identity.peerId());
         return parts == null ? 0 : parts.get();
+    }
+
+    /** The hook runs on the thread of the request, in all lives of the node. */
+    static void onArrival(Member receiver, Consumer<Arrival> hook) {
+        ARRIVALS.merge(receiver.identity.peerId(), hook, Consumer::andThen);
     }
 
     /** Ends all and starts them again, in their directories, at other ports. */
