@@ -18,7 +18,8 @@ public record SinkBatch(
         long lowWatermark,
         BatchMemory memory,
         SourceTables tables,
-        Sequence sequence) {
+        Sequence sequence,
+        SendPermit permit) {
 
     /**
      * Says where the events come from. Both texts are opaque, and have at most 200 characters.
@@ -34,6 +35,19 @@ public record SinkBatch(
         public Origin(String stream, String group) {
             this(stream, group, Optional.empty());
         }
+    }
+
+    /** Makes a batch that may be sent at any time. */
+    public SinkBatch(
+            List<SinkEvent> events,
+            long generation,
+            int deliveries,
+            Origin origin,
+            long lowWatermark,
+            BatchMemory memory,
+            SourceTables tables,
+            Sequence sequence) {
+        this(events, generation, deliveries, origin, lowWatermark, memory, tables, sequence, SendPermit.ALWAYS);
     }
 
     /** Makes a batch in which each event is a transaction of its own. */
@@ -78,11 +92,15 @@ public record SinkBatch(
     }
 
     public SinkBatch with(SourceTables other) {
-        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, other, sequence);
+        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, other, sequence, permit);
     }
 
     public SinkBatch with(Sequence other) {
-        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, tables, other);
+        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, tables, other, permit);
+    }
+
+    public SinkBatch with(SendPermit other) {
+        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, tables, sequence, other);
     }
 
     /** Returns false if the transaction of the last event goes on in the next batch. */

@@ -13,6 +13,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to an endpoint: one request at a time. Belongs to its event loop. */
@@ -60,6 +62,20 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     void send(PendingRequest next) {
+        if (next.hasEnded()) {
+            close();
+            return;
+        }
+        Optional<CompletableFuture<?>> hold = next.hold();
+        if (hold.isEmpty()) {
+            write(next);
+        } else {
+            next.await("the permission to send", channel);
+            Ignored.outcome(hold.get().thenRunAsync(() -> send(next), channel.eventLoop()));
+        }
+    }
+
+    private void write(PendingRequest next) {
         request = next;
         head = null;
         written = false;

@@ -37,7 +37,7 @@ final class ConnectionPool {
     void send(PendingRequest request) {
         usedNanos = nanoClock.getAsLong();
         loop.execute(() -> {
-            request.startTimer(loop);
+            request.start(loop);
             Connection kept = take();
             while (kept != null && isOld(kept.openedNanos())) {
                 kept.close();

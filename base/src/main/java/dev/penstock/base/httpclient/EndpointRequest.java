@@ -20,7 +20,8 @@ public record EndpointRequest(
         long timeoutMillis,
         boolean batch,
         EndpointTransport transport,
-        int maxBodyBytes) {
+        int maxBodyBytes,
+        RequestGate gate) {
 
     /** How much of the response to a webhook's request is read. */
     public static final int WEBHOOK_BODY_BYTES = 64 * 1024;
@@ -34,6 +35,22 @@ public record EndpointRequest(
             boolean batch,
             EndpointTransport transport) {
         this(url, method, headers, body, timeoutMillis, batch, transport, WEBHOOK_BODY_BYTES);
+    }
+
+    public EndpointRequest(
+            URI url,
+            String method,
+            Map<String, String> headers,
+            byte[] body,
+            long timeoutMillis,
+            boolean batch,
+            EndpointTransport transport,
+            int maxBodyBytes) {
+        this(url, method, headers, body, timeoutMillis, batch, transport, maxBodyBytes, RequestGate.open());
+    }
+
+    public EndpointRequest through(RequestGate other) {
+        return new EndpointRequest(url, method, headers, body, timeoutMillis, batch, transport, maxBodyBytes, other);
     }
 
     /** Without the values of the headers, and without the path, which may be secret too. */

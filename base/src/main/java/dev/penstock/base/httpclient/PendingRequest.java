@@ -5,6 +5,7 @@ import dev.penstock.storage.model.Failure;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
@@ -18,6 +19,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -94,8 +96,14 @@ final class PendingRequest {
         return response;
     }
 
-    void startTimer(EventLoop loop) {
+    /** From now on the timeout and the sender can end the request. */
+    void start(EventLoop loop) {
         unlessEnded(loop, request.timeoutMillis(), this::timeOut);
+        Ignored.outcome(request.gate().abort().thenRunAsync(() -> abort("the request was aborted"), loop));
+    }
+
+    Optional<CompletableFuture<?>> hold() {
+        return request.gate().hold().get();
     }
 
     private void unlessEnded(EventLoop loop, long delayMillis, Runnable task) {
@@ -104,8 +112,17 @@ final class PendingRequest {
     }
 
     private void timeOut() {
-        end("waited for " + awaited + " until the timeout of " + request.timeoutMillis() + " ms");
-        if (channel != null) {
+        abort("waited for " + awaited + " until the timeout of " + request.timeoutMillis() + " ms");
+    }
+
+    /** After an orderly close the kernel would go on sending the request, which could then arrive after later ones. */
+    private void abort(String failure) {
+        if (hasEnded()) {
+            return;
+        }
+        end(failure);
+        if (channel != null && channel.isOpen()) {
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
             Ignored.outcome(channel.close());
         }
     }

@@ -7,6 +7,7 @@ import dev.penstock.base.net.ClosedPort;
 import dev.penstock.base.net.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -222,8 +223,11 @@ class HttpEndpointClientTest {
         try (LoopbackServer server = LoopbackServer.start(peer -> {
             peer.read();
             peer.write("HTTP/1.1 102 Processing\r\n\r\n");
-            peer.read();
-            closed.countDown();
+            try {
+                peer.read();
+            } catch (SocketException reset) {
+                closed.countDown();
+            }
         })) {
             // when
             EndpointResponse response = post(server.url("/"), 1_000).get(20, SECONDS);

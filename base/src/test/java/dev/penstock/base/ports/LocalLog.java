@@ -103,23 +103,30 @@ public final class LocalLog implements CommandSubmitter, LeaderView, AppliedStat
 
     /** Applies everything queued; {@code response} false: the submitters learn only that the outcome is unknown. */
     public void release(boolean response) {
-        while (true) {
-            Held next;
-            ApplyResult applied;
-            synchronized (this) {
-                next = held.poll();
-                if (next == null) {
-                    return;
-                }
-                applied = machine.apply(term, ++index, next.entry());
-            }
-            appliedListeners.forEach(listener -> listener.applied(applied));
-            if (response) {
-                next.response().complete(new SubmitResult(applied.index(), applied.replies()));
-            } else {
-                next.response().completeExceptionally(new SubmitFailed("no reply", true));
-            }
+        boolean more = true;
+        while (more) {
+            more = releaseFirst(response);
         }
+    }
+
+    /** Applies the oldest queued entry. Returns false if there is none. */
+    public boolean releaseFirst(boolean response) {
+        Held next;
+        ApplyResult applied;
+        synchronized (this) {
+            next = held.poll();
+            if (next == null) {
+                return false;
+            }
+            applied = machine.apply(term, ++index, next.entry());
+        }
+        appliedListeners.forEach(listener -> listener.applied(applied));
+        if (response) {
+            next.response().complete(new SubmitResult(applied.index(), applied.replies()));
+        } else {
+            next.response().completeExceptionally(new SubmitFailed("no reply", true));
+        }
+        return true;
     }
 
     /** Drops everything queued: the submitters learn only that the outcome is unknown. */

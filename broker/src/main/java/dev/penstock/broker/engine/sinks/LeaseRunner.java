@@ -12,9 +12,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** Carries out the effects of a webhook's {@link WebhookDispatcher}, and tells it what came of them. It calls the sink on the loop. */
 final class LeaseRunner implements SinkRunner {
+
+    private static final long NO_TERM = 0;
 
     private final SinkParts parts;
     private final SinkCatalog catalog;
@@ -26,13 +29,15 @@ final class LeaseRunner implements SinkRunner {
     /** The thread that ends a receive removes it, so that events without memory do not wait for the loop. */
     private final Map<Effect.Receive, Future<?>> receives = Collections.synchronizedMap(new LinkedHashMap<>());
 
-    private long term;
+    private LeaderLease lease;
+    private long inheritedIndex;
 
     LeaseRunner(SinkParts parts, SinkCatalog catalog, SinkSpec spec, PushMemory memory, ConnectionLimit connections) {
         this.parts = parts;
         this.catalog = catalog;
         this.group = spec.group();
         this.steps = new Steps(parts, catalog, group, this::step);
+        this.lease = new LeaderLease(parts, NO_TERM);
 
         PushMemory.Account account = memory.new Account(() -> steps.tell(() -> {}));
         this.dispatcher = new WebhookDispatcher(spec, account, connections, parts.disableAfterMillis());
@@ -44,12 +49,22 @@ final class LeaseRunner implements SinkRunner {
 
     @Override
     public void follow(SinkSpec spec, long leaderTerm) {
-        if (!dispatcher.isCurrent(spec) || term != leaderTerm) {
-            term = leaderTerm;
+        boolean isNewTerm = lease.term() != leaderTerm;
+        if (isNewTerm) {
+            lease.revoke();
+            inheritedIndex = InheritedLeases.releaseSoon(parts, group, leaderTerm);
+            lease = new LeaderLease(parts, leaderTerm);
+        }
+        if (isNewTerm || !dispatcher.isCurrent(spec)) {
             sink.close();
             dispatcher.open(spec, parts.now());
         }
         step();
+    }
+
+    /** Aborts the requests in flight, because the next leader is going to repeat them. */
+    void leadershipLost() {
+        lease.revoke();
     }
 
     @Override
@@ -63,6 +78,7 @@ final class LeaseRunner implements SinkRunner {
         step();
         boolean ended = atOnce || (dispatcher.isIdle() && acknowledger.isIdle());
         if (ended) {
+            lease.revoke();
             sink.close();
         }
         return ended;
@@ -112,7 +128,7 @@ final class LeaseRunner implements SinkRunner {
         CompletableFuture<?> unused = pending.whenComplete((result, failure) -> {
             receives.remove(receive);
             if (failure == null && receive.memory().admitsRendered(result.deliveries())) {
-                steps.tell(() -> dispatcher.received(receive, result, parts.random()));
+                steps.tell(() -> received(receive, result));
                 return;
             }
             if (failure == null) {
@@ -124,11 +140,28 @@ final class LeaseRunner implements SinkRunner {
         });
     }
 
+    private void received(Effect.Receive receive, ReceiveResult result) {
+        if (!result.deliveries().isEmpty()) {
+            lease.committed(TimeUnit.NANOSECONDS.toMillis(result.plannedNanos()));
+        }
+        dispatcher.received(receive, result, parts.random());
+    }
+
     private void send(SinkBatch batch, Leases leases) {
+        if (leases.receive.logIndex() <= inheritedIndex) {
+            // This node has leased them in an earlier term, so they would be released while the request runs.
+            steps.tell(() -> dispatcher.aborted(leases));
+            return;
+        }
         long sentMillis = parts.now().millis();
         Attempt.Begun attempt = new Attempt.Begun(batch, parts.wallClock().millis());
-        CompletableFuture<?> unused = sink.send(group, leases.spec.sinks(), term, batch)
+        LeaderLease.Permit permit = lease.newPermit();
+        CompletableFuture<?> unused = sink.send(group, leases.spec.sinks(), lease.term(), batch.with(permit))
                 .thenAccept(all -> steps.tell(() -> {
+                    if (!permit.end()) {
+                        dispatcher.aborted(leases);
+                        return;
+                    }
                     catalog.sent(
                             group,
                             attempt.ended(

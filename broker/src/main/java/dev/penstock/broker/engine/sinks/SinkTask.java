@@ -146,9 +146,20 @@ public final class SinkTask implements AutoCloseable {
         follow();
     }
 
+    private void abortRequests() {
+        for (SinkRunner runner : runners.values()) {
+            if (runner instanceof LeaseRunner webhook) {
+                webhook.leadershipLost();
+            }
+        }
+    }
+
     private void follow() {
         try {
             LeaderView.Leadership leadership = leader.leadership();
+            if (!leadership.leads()) {
+                abortRequests();
+            }
             Map<Key, SinkSpec> active = new LinkedHashMap<>();
             boolean sends = leadership.leads() && !parts.state().takeover().paused();
             catalog.active(sends).forEach(spec -> active.put(new Key(spec), spec));

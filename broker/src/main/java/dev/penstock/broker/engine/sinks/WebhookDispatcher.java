@@ -115,6 +115,13 @@ final class WebhookDispatcher {
         }
     }
 
+    /** Releases the messages of a request that has failed through no fault of the endpoint. */
+    void aborted(Leases batch) {
+        count(batch, -1);
+        intake.release(batch);
+        batch.rest.ifPresent(intake::release);
+    }
+
     /** @param stored whether the messages before these are acknowledged for certain */
     void acknowledged(List<Leases> waiting, boolean stored) {
         for (Leases rest : waiting) {

@@ -9,7 +9,7 @@
  *       stored, and {@code Hold} what becomes of a refused event. The position is the only state, so the next leader goes on at once.
  *   <li>A webhook leases its events, because they fail one by one. Its {@code WebhookDispatcher} receives them from {@code MessageDelivery},
  *       sends as many batches at a time as its {@code Diagnosis} allows, and turns each {@code Outcome} into an acknowledgement, a retry or a
- *       release.
+ *       release. A request begins only within the {@code LeaderLease}, so the next leader can release the {@code InheritedLeases} after a second.
  * </ul>
  *
  * <p>Both take their memory from {@code PushMemory}, the one budget of all sinks, and disable a sink that fails for too long ({@code Health}).

@@ -142,6 +142,12 @@ public class SteppedSinks {
         log.advance(more);
     }
 
+    /** Lets time pass in which no entry is proposed. */
+    public void freeze(long more) {
+        millis += more;
+        log.advanceOnly(more);
+    }
+
     private Clock clock() {
         return new Clock() {
             @Override

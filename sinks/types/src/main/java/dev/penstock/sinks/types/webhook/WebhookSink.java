@@ -2,6 +2,7 @@ package dev.penstock.sinks.types.webhook;
 
 import dev.penstock.base.httpclient.EndpointClient;
 import dev.penstock.base.httpclient.EndpointResponse;
+import dev.penstock.base.httpclient.RequestGate;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.base.text.Timestamps;
 import dev.penstock.base.text.Ulid;
@@ -63,9 +64,11 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock) im
         long wallMillis = wallClock.millis();
         // The callback keeps only the ids, so that a request in flight holds its events once, in its body.
         List<String> ids = batch.events().stream().map(SinkEvent::id).toList();
+        RequestGate gate = new RequestGate(batch.permit()::hold, batch.permit().revoked());
 
         return CompletableFuture.completedFuture(batch.events())
-                .thenCompose(events -> client.send(endpoint.request(events, route, wallMillis)))
+                .thenCompose(events ->
+                        client.send(endpoint.request(events, route, wallMillis).through(gate)))
                 .handle((response, bug) -> {
                     if (bug != null) {
                         LoggerFactory.getLogger(WebhookSink.class)

@@ -98,7 +98,10 @@ public final class UnreliableEndpoint implements EndpointClient {
     public void advance(long millis) {
         nowMillis += millis;
         for (Pending one : List.copyOf(pending)) {
-            if (one.untilMillis() <= nowMillis) {
+            if (one.request().gate().abort().isDone()) {
+                pending.remove(one);
+                one.response().complete(EndpointResponse.failed(Failure.of("the request was aborted"), 1));
+            } else if (one.untilMillis() <= nowMillis) {
                 pending.remove(one);
                 one.response().complete(response(one.request()));
             }
