@@ -4656,6 +4656,7 @@ paths:
       tags:
       - node
       summary: Check that the node can serve requests.
+      description: "With a query such as `grace=2s`, a node that has known no leader for less than that time counts as ready, because it holds requests through an election."
       security: []
       responses:
         "200":

@@ -29,6 +29,7 @@ record Frame(Type kind, long id, String path, byte[] payload) {
         REFUSAL(4),
         /** The caller does not wait for the response any more, or could not use it. */
         CANCEL(5),
+        /** Its id is the time until the next one in milliseconds, or 0 if the sender promises none. */
         PING(6),
         PONG(7);
 

@@ -10,6 +10,7 @@ public final class PeerCall {
     private final byte[] body;
     private final ScheduledExecutorService executor;
     private boolean cancelled;
+    private volatile boolean endsWithSilence;
     private @Nullable Runnable whenCancelled;
     private @Nullable Runnable whenUnused;
 
@@ -47,6 +48,15 @@ public final class PeerCall {
     /** Runs the action once if the response could not be sent, or the caller could not use it. */
     public synchronized void onUnused(Runnable action) {
         whenUnused = action;
+    }
+
+    /** Has the call cancelled as soon as its caller falls silent, because a response that is lost does harm. */
+    public void endWithSilence() {
+        endsWithSilence = true;
+    }
+
+    boolean endsWithSilence() {
+        return endsWithSilence;
     }
 
     void cancel() {

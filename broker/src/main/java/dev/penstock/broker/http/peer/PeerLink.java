@@ -25,8 +25,11 @@ final class PeerLink extends SimpleChannelInboundHandler<Frame> {
 
     private static final long HANDSHAKE_MILLIS = 2_000;
 
-    /** Intervals of {@link SilenceWatch}, as long as those between pings. */
+    /** Intervals of {@link SilenceWatch}. */
     private static final int MAX_SILENT = 2;
+
+    /** Time between two pings. The peer ends some calls after {@link PeerServing#MAX_MISSED_PINGS} of them are missing. */
+    private static final long PING_MILLIS = 500;
 
     /** Bytes waiting in one channel, above which further calls are refused: a peer that takes none is of no use. */
     private static final long MAX_PENDING_BYTES = 64L << 20;
@@ -169,8 +172,8 @@ final class PeerLink extends SimpleChannelInboundHandler<Frame> {
         switch (frame.kind()) {
             case HELLO -> {
                 up = true;
-                calls.values().forEach(this::transmit);
                 ping();
+                calls.values().forEach(this::transmit);
             }
             case ANSWER, REFUSAL -> complete(frame);
             case PONG -> {}
@@ -205,9 +208,8 @@ final class PeerLink extends SimpleChannelInboundHandler<Frame> {
         if (closed) {
             return;
         }
-        Ignored.outcome(channel().writeAndFlush(Frame.of(Frame.Type.PING, 0)));
-        Ignored.outcome(
-                channel().eventLoop().schedule(this::ping, SilenceWatch.INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
+        Ignored.outcome(channel().writeAndFlush(Frame.of(Frame.Type.PING, PING_MILLIS)));
+        Ignored.outcome(channel().eventLoop().schedule(this::ping, PING_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     private void silent() {

@@ -27,6 +27,8 @@ final class PeerServing extends SimpleChannelInboundHandler<Frame> {
     /** More than the long polls that a node keeps open for its clients. */
     static final int MAX_CALLS = 4_096;
 
+    static final int MAX_MISSED_PINGS = 3;
+
     /** A peer proves itself at once. */
     private static final long HELLO_MILLIS = 5_000;
 
@@ -38,6 +40,8 @@ final class PeerServing extends SimpleChannelInboundHandler<Frame> {
     private final Map<Long, PeerCall> calls = new HashMap<>();
     private final RecentResponses recent = new RecentResponses();
     private @Nullable String caller;
+    private boolean countsPings;
+    private int missedPings;
 
     /** @param deniedPeers limits log lines about clients that failed to authenticate as a peer, over all channels */
     PeerServing(String nodeId, PeerHandlers handlers, ResponseMemory responseMemory, LineLimit deniedPeers) {
@@ -74,10 +78,42 @@ final class PeerServing extends SimpleChannelInboundHandler<Frame> {
             }
             case CALL -> call(context, frame);
             case CANCEL -> cancel(frame.id());
-            case PING -> send(context, Frame.of(Frame.Type.PONG, 0));
+            case PING -> pong(context, frame.id());
             case ANSWER, REFUSAL, PONG ->
                 throw new IllegalArgumentException("expected calls from the connecting side, but got " + frame.kind());
         }
+    }
+
+    private void pong(ChannelHandlerContext context, long intervalMillis) {
+        send(context, Frame.of(Frame.Type.PONG, 0));
+        if (intervalMillis > 0 && !countsPings) {
+            countsPings = true;
+            countPings(context, intervalMillis);
+        }
+    }
+
+    /** Counts instead of measuring, so that a pause of this process is not taken for the caller's silence. */
+    private void countPings(ChannelHandlerContext context, long intervalMillis) {
+        if (!context.channel().isOpen()) {
+            return;
+        }
+        if (++missedPings > MAX_MISSED_PINGS) {
+            Map.copyOf(calls).forEach((id, call) -> {
+                if (call.endsWithSilence()) {
+                    cancel(id);
+                    refuse(context, id, "the caller was silent");
+                }
+            });
+        }
+        Ignored.outcome(context.executor()
+                .schedule(() -> countPings(context, intervalMillis), intervalMillis, TimeUnit.MILLISECONDS));
+    }
+
+    /** Any bytes count, because a ping can wait behind a large frame. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        missedPings = 0;
+        context.fireChannelReadComplete();
     }
 
     private void call(ChannelHandlerContext context, Frame frame) {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SilenceWatch extends ChannelInboundHandlerAdapter {
 
-    /** Time between two looks, and between two pings of the caller. */
+    /** Time between two looks. No caller has a longer time between two pings. */
     static final long INTERVAL_MILLIS = 5_000;
 
     private final int intervals;

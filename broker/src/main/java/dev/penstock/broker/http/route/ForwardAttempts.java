@@ -261,7 +261,7 @@ final class ForwardAttempts {
      */
     private boolean isBetterServedElsewhere() {
         return route.repeat() == Route.Repeat.WITH_ATTEMPT
-                && exchange.request().headers().first(Route.ATTEMPT_ID).isPresent()
+                && AttemptFields.hasOurs(exchange)
                 && forward.contact().isLost()
                 && forward.leadership().leader().isEmpty();
     }

@@ -142,6 +142,10 @@ public final class LeaderForward {
             result.complete(new ForwardedResponse.NotLeader().encode());
             return result;
         }
+        if (target.isReceiveWithoutAttempt(exchange)) {
+            // Messages that went to a follower that has vanished would be lost until their lease ends.
+            call.endWithSilence();
+        }
         Ignored.outcome(target.handleForwarded(exchange).whenComplete((response, thrown) -> {
             if (response != null) {
                 result.complete(toResponse(call, exchange, response).encode());

@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestPipeline implements Response.Feed, Response.Listener {
 
-    /** If the handshake has this field with the value S, the n-th request has it with the value S.n. */
-    public static final String ATTEMPT_ID = "Penstock-Attempt-Id";
-
     /** Limit of the requests that have no response yet. */
     static final int MAX_PENDING = 4;
 
@@ -125,13 +122,14 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
         }
     }
 
+    /** If the handshake has the attempt id S, the n-th request has the id S.n. */
     private RequestHead headOf(long number) {
-        Optional<String> attempts = handshake.request().headers().first(ATTEMPT_ID);
+        Optional<String> attempts = handshake.request().headers().first(AttemptFields.ID);
         if (attempts.isEmpty()) {
             return head;
         }
         List<Headers.Header> fields = new ArrayList<>(head.headers().fields());
-        fields.add(new Headers.Header(ATTEMPT_ID, attempts.get() + "." + number));
+        fields.add(new Headers.Header(AttemptFields.ID, attempts.get() + "." + number));
         return new RequestHead(head.method(), head.target(), true, new Headers(fields));
     }
 

@@ -1,6 +1,5 @@
 package dev.penstock.broker.http.route;
 
-import dev.penstock.broker.http.Headers;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,12 +26,6 @@ public record Route(
         Optional<Contract> contract,
         Explanation explanation) {
 
-    /** The header field with the attempt of a receive. */
-    public static final String ATTEMPT_ID = "Penstock-Attempt-Id";
-
-    /** AWS SDKs send this header field with every request, and keep its value when they retry. */
-    public static final String SDK_INVOCATION_ID = "amz-sdk-invocation-id";
-
     /** The node that handles a request. */
     public enum Placement {
         /** The node that received it. */
@@ -58,13 +51,13 @@ public record Route(
         WITH_ATTEMPT;
 
         boolean allows(Exchange exchange) {
-            Headers headers = exchange.request().headers();
             return switch (this) {
                 case SAFE -> true;
                 case NEVER -> false;
                 case WITH_ATTEMPT ->
-                    headers.first(ATTEMPT_ID).isPresent()
-                            || headers.first(SDK_INVOCATION_ID).isPresent();
+                    AttemptFields.hasOurs(exchange)
+                            || AttemptFields.ofAwsSdk(exchange.request().headers())
+                                    .isPresent();
             };
         }
     }

@@ -188,6 +188,13 @@ public final class Router implements RequestHandler {
                         .isPresent();
     }
 
+    boolean isReceiveWithoutAttempt(Exchange exchange) {
+        return match(exchange.request().head())
+                .map(found -> found.route().repeat())
+                .filter(repeat -> repeat == Route.Repeat.WITH_ATTEMPT && !repeat.allows(exchange))
+                .isPresent();
+    }
+
     void handleAuthenticated(Exchange exchange) {
         respond(exchange, match(exchange.request().head()), nativeForm);
     }

@@ -65,7 +65,7 @@ public final class SequinRoutes {
         return endpoint.returns(200, SequinSchemas.SequinReceived.class, "The messages that came in time, if any.")
                 .fails(ErrorCode.IN_FLIGHT_LIMIT)
                 .handleUnbound(handler)
-                .onLeader(Repeat.NEVER)
+                .onLeader(Repeat.WITH_ATTEMPT)
                 .waiting(ReceiveSequinMessages::waitMillis);
     }
 

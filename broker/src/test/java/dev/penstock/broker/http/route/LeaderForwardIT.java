@@ -12,7 +12,9 @@ import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.testkit.DelayRelay;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -419,6 +421,73 @@ class LeaderForwardIT {
             assertThat(answer.status()).isEqualTo(503);
             assertThat(answer.text()).contains("OUTCOME_UNKNOWN");
             assertThat(answer.header("retry-after")).isEqualTo("0");
+        }
+    }
+
+    private static String withField(String request, String field) {
+        return request.replace("Host:", field + "\r\nHost:");
+    }
+
+    private static String longPollWithAttempt() {
+        return withField(
+                RawClient.request("POST", RECEIVE, TestNode.ADMIN, "{\"wait\":\"60s\"}"), "Penstock-Attempt-Id: a");
+    }
+
+    private static String longPollOfAnSdk() {
+        return withField(
+                RawClient.sqsRequest(
+                        "ReceiveMessage", TestNode.ADMIN, "{\"QueueUrl\":\"orders\",\"WaitTimeSeconds\":20}"),
+                "amz-sdk-invocation-id: b");
+    }
+
+    @Test
+    void shouldRepeatReceivesWithAnAttemptAtTheNewLeader() throws IOException {
+        follower.groups.with("orders", GroupConfig.Ordering.NONE).insert(30);
+        try (RawClient ours = follower.connect();
+                RawClient sdk = follower.connect()) {
+            ours.send(longPollWithAttempt());
+            sdk.send(longPollOfAnSdk());
+            await().until(() -> leader.pending.get() == 2);
+
+            follower.leader.leads("n2");
+
+            assertThat(ours.response().status()).isEqualTo(200);
+            assertThat(sdk.response().status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void shouldSendOurClientsAwayAndHoldAnSdkWhenItIsCutOff() throws IOException {
+        try (RawClient ours = follower.connect();
+                RawClient sdk = follower.connect()) {
+            ours.send(longPollWithAttempt());
+            await().until(() -> leader.pending.get() == 1);
+
+            follower.leader.leaderless();
+            sdk.send(longPollOfAnSdk());
+
+            assertThat(ours.response().text()).contains("OUTCOME_UNKNOWN");
+            assertThat(ours.send(longPollWithAttempt()).response().text()).contains("NO_LEADER");
+            await().until(() -> leader.pending.get() == 0);
+            leader.groups.insert(1);
+            follower.leader.follows("n1");
+            assertThat(sdk.response().text()).contains("ReceiptHandle");
+        }
+    }
+
+    @Test
+    void shouldDropOnlyThePollsWithoutAnAttemptOfASilentFollower() throws IOException {
+        try (DelayRelay network = new DelayRelay(leader.port(), Duration.ZERO);
+                RawClient ours = follower.connect();
+                RawClient plain = follower.connect()) {
+            follower.peers.put("n1", URI.create("http://127.0.0.1:" + network.port()));
+            ours.send(longPollWithAttempt());
+            plain.send(RawClient.request("POST", RECEIVE, TestNode.ADMIN, "{\"wait\":\"60s\"}"));
+            await().until(() -> leader.pending.get() == 2);
+
+            network.forgetConnections();
+
+            await().until(() -> leader.pending.get() == 1);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.penstock.broker.features.groups.api;
 import dev.penstock.broker.engine.delivery.Attempt;
 import dev.penstock.broker.http.Headers;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.route.RequestPipeline;
+import dev.penstock.broker.http.route.AttemptFields;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Reads the attempt of a receive from its header fields. Pure. */
 public final class AttemptHeaders {
 
-    static final String ID = RequestPipeline.ATTEMPT_ID;
+    static final String ID = AttemptFields.ID;
     static final String NUMBER = "Penstock-Attempt-Number";
 
     private static final Pattern VALID_ID = Pattern.compile("[\\x21-\\x7e]{1,128}");
@@ -38,10 +38,9 @@ public final class AttemptHeaders {
         return id.map(name -> new Attempt(name, number.map(Integer::parseInt).orElse(1)));
     }
 
-    /** The SDKs of AWS give each call an id, which they keep when they retry it. That for PHP has names of its own. */
+    /** The SDK for PHP counts its retries, and the others count their tries. */
     public static Optional<Attempt> ofAwsSdk(Headers headers) {
-        return headers.first("amz-sdk-invocation-id")
-                .or(() -> headers.first("aws-sdk-invocation-id"))
+        return AttemptFields.ofAwsSdk(headers)
                 .filter(AttemptHeaders::isValidId)
                 .map(id -> new Attempt(
                         id,

@@ -119,7 +119,7 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                         .handleRaw(call ->
                                 receive(call.exchange(), call.parameters().group(), call.body()))
                         .around(guard::around)
-                        .onLeader(Repeat.NEVER)
+                        .onLeader(Repeat.WITH_ATTEMPT)
                         .withBatchBody()
                         .waiting(MessageApi::waitMillis),
                 Route.of("GET", GroupApi.ONE + "/receive", Access.group(), API.form(), RequestPipeline::open),

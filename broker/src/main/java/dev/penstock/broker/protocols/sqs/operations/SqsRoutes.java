@@ -51,7 +51,7 @@ public final class SqsRoutes {
     private static List<Route> messages(Queues queues, GroupService groups, ReceiveResponses responses) {
         ReceiveMessage receive = new ReceiveMessage(queues, groups, responses);
         return List.of(
-                consumer("ReceiveMessage", queues.guarded(receive), Repeat.NEVER)
+                consumer("ReceiveMessage", queues.guarded(receive), Repeat.WITH_ATTEMPT)
                         .waiting(receive::waitMillis),
                 consumer("DeleteMessage", queues.guarded(new DeleteMessage(queues, groups)), Repeat.SAFE),
                 consumer("DeleteMessageBatch", queues.guarded(new DeleteMessageBatch(queues, groups)), Repeat.SAFE)
