@@ -1,22 +1,25 @@
-const FIRST_RETRY_MILLIS = 100;
+const FIRST_RETRY_MILLIS = 200;
 const LAST_RETRY_MILLIS = 5_000;
 
-/** An election takes about a second, so that a longer request to wait would only delay. */
+/** An outage is taken for an election until it has lasted this long. */
+const ELECTION_MILLIS = 5_000;
+
+/** A longer request to wait would only delay. */
 const LONGEST_HEEDED_MILLIS = 1_000;
 
 const FIRST_REDELIVERY_MILLIS = 1_000;
 const LAST_REDELIVERY_MILLIS = 300_000;
 
 /**
- * The pause before the next attempt: random, so that clients do not come back together, up to a limit that doubles.
+ * The pause after all nodes have failed: random, so that clients do not come back together. Its limit grows when an election would be over.
  *
- * @param round how often each node has failed, from 1
+ * @param outageMillis the time since the first failure
  * @param askedMillis how long the server asks to wait
  * @param random from 0 to 1
  */
-export function retryMillis(round: number, askedMillis: number, random: number): number {
-    const limit = Math.min(LAST_RETRY_MILLIS, FIRST_RETRY_MILLIS * 2 ** (round - 1));
-    return Math.max(random * limit, Math.min(askedMillis, LONGEST_HEEDED_MILLIS));
+export function retryMillis(outageMillis: number, askedMillis: number, random: number): number {
+    const limit = Math.min(LAST_RETRY_MILLIS, Math.max(FIRST_RETRY_MILLIS, (outageMillis - ELECTION_MILLIS) / 2));
+    return Math.max((1 + random) / 2 * limit, Math.min(askedMillis, LONGEST_HEEDED_MILLIS));
 }
 
 /**

@@ -17,7 +17,7 @@ export class Connection {
     }
 
     static async open(transport: Transport, node: string, path: string, signal?: AbortSignal): Promise<Connection> {
-        const watchdog = new Watchdog(signal);
+        const watchdog = new Watchdog(signal, transport.nodes.liveness(node));
         try {
             const response = await transport.open(node, {method: 'GET', path, accept: 'text/event-stream'}, watchdog);
             if (response.body === null) {

@@ -11,6 +11,9 @@ interface Problem {
 /** Conflicts with a change at the same moment: nothing was applied, and the same request works next time. */
 const PASSING_CONFLICTS = ['GROUP_CHANGED', 'KEY_CHANGED'];
 
+/** The codes of Node.js for a certificate that has failed verification. Any other fault of a connection may pass, also within a handshake. */
+const BAD_CERTIFICATE = /^(CERT_|UNABLE_TO_(GET_ISSUER_CERT|VERIFY_LEAF)|(DEPTH_ZERO_)?SELF_SIGNED_CERT|INVALID_(CA|PURPOSE)$|ERR_TLS_CERT_ALTNAME)/;
+
 /** Marks the errors of both builds of this module, because a program can load both. */
 const MARK = Symbol.for('penstock-client.PenstockError');
 
@@ -29,7 +32,7 @@ export class PenstockError extends Error {
 
     override readonly name = 'PenstockError';
 
-    /** For programs: a code of the HTTP API such as `OFFSET_TRIMMED`, or `NO_ANSWER`, or `UNEXPECTED_ANSWER`. */
+    /** For programs: a code of the HTTP API such as `OFFSET_TRIMMED`, or `NO_ANSWER`, `UNEXPECTED_ANSWER` or `TLS`. */
     readonly code: string;
 
     /** Of HTTP; 0 without an answer. */
@@ -73,8 +76,13 @@ export class PenstockError extends Error {
     }
 }
 
-/** The node did not answer, or not to the end. */
+/** The node did not answer, or not to the end, or could not prove who it is. */
 export function noAnswer(node: string, cause: unknown): PenstockError {
+    const code = (cause as {cause?: {code?: unknown}} | undefined)?.cause?.code;
+    if (typeof code === 'string' && BAD_CERTIFICATE.test(code)) {
+        const detail = `cannot trust the certificate of ${node}: ${reason(cause)}; check the URL, or name its authority in NODE_EXTRA_CA_CERTS`;
+        return new PenstockError(0, {code: 'TLS', detail}, {cause});
+    }
     return new PenstockError(0, {code: 'NO_ANSWER', detail: `no answer from ${node}: ${reason(cause)}`}, {cause});
 }
 

@@ -57,7 +57,10 @@ export async function* follow<E>(
                         return;
                     }
                 }
-                position = isAfter(next, position) ? next : position;
+                if (isAfter(next, position)) {
+                    position = next;
+                    retries.reset();
+                }
             }
         }
     } finally {

@@ -1,6 +1,7 @@
+import {Attempt} from './attempt.js';
 import {completed, ranges, type Abbreviated, type Whole} from './compact.js';
 import type {AnyAction, ChangeEvent} from './events.js';
-import type {RequestSocket} from './socket.js';
+import {COMPACT, type RequestSocket} from './socket.js';
 import type {Transform} from './transforms.js';
 import type {RequestOptions, Transport} from './transport.js';
 
@@ -99,6 +100,14 @@ export interface Received<E> {
     withheld?: number;
 }
 
+/** A receive that was sent over a socket. */
+export interface Sent<R> {
+    /** Undefined if the node refuses it or does not respond. Never rejects. */
+    response: Promise<R | undefined>;
+    /** Then gets the response with ordinary requests, on any node. Undefined after an abort or a fault that lasts. Never rejects. */
+    repeat(signal: AbortSignal): Promise<R | undefined>;
+}
+
 /** What became of one receipt. */
 export interface Outcome {
     ok: boolean;
@@ -136,7 +145,14 @@ export class GroupRequests {
     receive<E>(wanted: Wanted, options: RequestOptions): Promise<Received<E>> {
         const body = {...receiveBody(wanted), wait: millis(options.holdMillis ?? 0)};
         // After a fault a receive does not wait for messages, so that the recovery shows at once.
-        return this.#transport.json({method: 'POST', path: `${this.#path}/receive`, body, repeatedBody: {...body, wait: millis(0)}}, options);
+        const repeatedBody = {...body, wait: millis(0)};
+        return this.#transport.json({method: 'POST', path: `${this.#path}/receive`, body, repeatedBody, attempt: new Attempt()}, options);
+    }
+
+    /** Whether the node that gets the receives may have fallen silent. */
+    get isNodeInDoubt(): boolean {
+        const {nodes} = this.#transport;
+        return nodes.liveness(nodes.leader).hasMissed;
     }
 
     /** Begins to connect a socket for `receiveOver`. */
@@ -144,12 +160,15 @@ export class GroupRequests {
         return this.#transport.connect(`${this.#path}/receive`);
     }
 
-    /** Acknowledges and receives. Undefined if the node refuses it or does not respond. */
-    async receiveOver<E>(socket: RequestSocket, wanted: Wanted, acks: readonly string[], waitMillis: number): Promise<Received<E> | undefined> {
-        const request = {...receiveBody(wanted), acks: ranges(acks), wait: millis(waitMillis)};
-        const response = await socket.request(request) as
-            Omit<Received<E>, 'messages'> & {messages?: ((Leased<E> & Whole) | Abbreviated)[]} | undefined;
-        return response?.messages && {...response, messages: completed(response.messages)};
+    /** Acknowledges and receives. The options are those of a repetition. */
+    receiveOver<E>(socket: RequestSocket, wanted: Wanted, acks: readonly string[], waitMillis: number, options: RequestOptions): Sent<Received<E>> {
+        const body = {...receiveBody(wanted), acks: ranges(acks), wait: millis(0)};
+        const {response, attempt} = socket.request({...body, wait: millis(waitMillis)});
+        const call = {method: 'POST', path: `${this.#path}/receive`, headers: COMPACT, body, attempt} as const;
+        return {
+            response: response.then(expanded<E>),
+            repeat: (signal) => this.#transport.json(call, {...options, signal}).then(expanded<E>, () => undefined),
+        };
     }
 
     ack(receipts: readonly string[], options: RequestOptions): Promise<Outcome[]> {
@@ -178,6 +197,12 @@ export class GroupRequests {
     #post<T>(request: string, body: object, options: RequestOptions): Promise<T> {
         return this.#transport.json({method: 'POST', path: `${this.#path}/${request}`, body}, options);
     }
+}
+
+/** Undefined for a problem, and for no response. */
+function expanded<E>(body: unknown): Received<E> | undefined {
+    const response = body as Omit<Received<E>, 'messages'> & {messages?: ((Leased<E> & Whole) | Abbreviated)[]} | undefined;
+    return response?.messages && {...response, messages: completed(response.messages)};
 }
 
 function receiveBody({max, leaseMillis, maxDeliveryCount}: Wanted): object {

@@ -26,6 +26,7 @@ export class Health {
     readonly options: RequestOptions = {
         onRetry: (fault) => { this.failed(fault); },
         onAnswer: () => { this.answered(); },
+        leavesSilentNode: true,
         retryMillis: Infinity,
     };
 

@@ -1,28 +1,20 @@
 import {Acks} from './acks.js';
 import type {ChangeEvent} from './events.js';
-import {MAX_RECEIPTS, MAX_SOCKET_RECEIPTS, type Group, type GroupRequests, type Leased, type Received, type Wanted} from './groups.js';
+import {MAX_RECEIPTS, MAX_SOCKET_RECEIPTS, type Group, type GroupRequests, type Leased, type Received, type Sent, type Wanted} from './groups.js';
 import {LastDeliveries} from './last-deliveries.js';
 import {Nacks} from './nacks.js';
 import {Pace} from './pace.js';
+import {poll} from './poll.js';
 import {ReadAhead} from './read-ahead.js';
 import type {RequestSocket} from './socket.js';
 import type {RequestOptions} from './transport.js';
 import {Turns} from './turns.js';
-import {isAborted, onAbort, sleep} from './watchdog.js';
+import {isAborted, sleep} from './watchdog.js';
 
 const DEFAULT_LEASE_MILLIS = 30_000;
 
-/** How long a receive waits for a message. */
-const WAIT_MILLIS = 20_000;
-
-/** The wait while messages are held. A stop awaits the response, because what it releases or acknowledges can go to that very receive. */
-const BUSY_WAIT_MILLIS = 1_000;
-
 /** How long a consumer that stops tries to reach the cluster. What it could not release comes again after its lease. */
 const CLOSE_MILLIS = 5_000;
-
-/** A stop leaves this time to a receive that is likely to get messages, because a response that nobody reads uses up their delivery. */
-const GRACE_MILLIS = 1_000;
 
 /** A message that no handler has begun by then goes to other consumers. It is twice the work of two receives. */
 const BEGIN_MILLIS = 1_000;
@@ -147,24 +139,11 @@ export class Leases<E> {
                 return undefined;
             }
             const wanted = alone ? {max: 1, leaseMillis: this.#leaseMillis} : this.#wanted(max);
-            const received = await untilAborted(signal, this.#request(wanted, alone || this.#wasFull ? GRACE_MILLIS : 0, signal));
+            const situation = {isBusy: this.#held.size > 0, expectsMessages: alone || this.#wasFull};
+            const received = await untilAborted(signal, poll<E>(this.#requests, wanted, situation, {...this.#options, signal}));
             return received && this.#holdAll(received, max, alone);
         } finally {
             this.#last.end();
-        }
-    }
-
-    async #request(wanted: Wanted, graceMillis: number, signal: AbortSignal | undefined): Promise<Received<E>> {
-        const cancel = new AbortController();
-        let leave = (): void => undefined;
-        const isBusy = this.#held.size > 0;
-        const grace = setTimeout(() => { leave = onAbort(signal, () => { cancel.abort(); }); }, isBusy ? BUSY_WAIT_MILLIS + GRACE_MILLIS : graceMillis);
-        try {
-            const options = {...this.#options, signal: cancel.signal, holdMillis: isBusy ? BUSY_WAIT_MILLIS : WAIT_MILLIS};
-            return await this.#requests.receive<E>(wanted, options);
-        } finally {
-            clearTimeout(grace);
-            leave();
         }
     }
 
@@ -172,13 +151,22 @@ export class Leases<E> {
         return this.#last.withholding({max, leaseMillis: this.#leaseMillis});
     }
 
-    async #receiveOver(socket: RequestSocket, max: number, waitMillis: number): Promise<Batch<E> | undefined> {
+    #receiveOver(socket: RequestSocket, max: number, waitMillis: number): Sent<Batch<E>> {
         const acks = this.#acks.take(MAX_SOCKET_RECEIPTS);
-        const received = await this.#requests.receiveOver<E>(socket, this.#wanted(max), acks, waitMillis);
-        if (received === undefined) {
-            acks.forEach((receipt) => { this.#acks.add(receipt); });
-            return undefined;
-        }
+        const sent = this.#requests.receiveOver<E>(socket, this.#wanted(max), acks, waitMillis, this.#options);
+        return {
+            response: sent.response.then((received) => received && this.#holdAhead(received, max, acks)),
+            repeat: async (signal) => {
+                const received = await sent.repeat(signal);
+                if (received === undefined) {
+                    acks.forEach((receipt) => { this.#acks.add(receipt); });
+                }
+                return received && this.#holdAhead(received, max, acks);
+            },
+        };
+    }
+
+    #holdAhead(received: Received<E>, max: number, acks: readonly string[]): Batch<E> {
         acks.forEach((receipt) => this.#held.delete(receipt));
         if (received.messages.length === 0 && (received.withheld ?? 0) > 0) {
             this.#ahead.rest();

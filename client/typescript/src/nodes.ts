@@ -1,12 +1,16 @@
+import {Liveness} from './liveness.js';
+
 /** For URLs without the leader, such as those of load balancers. */
 const ASK_EVERY_MILLIS = 10_000;
 
 /**
  * Decides which URL a request goes to. One is used until it fails. What the leader handles goes to the leader's URL if that is
- * known: each response names the node that sent it, and the leader.
+ * known: each response names the node that sent it, and the leader. A silent node gets no requests until it has answered a probe, unless
+ * all are silent.
  */
 export class Nodes {
     readonly #urls: readonly string[];
+    readonly #liveness = new Map<string, Liveness>();
     #current: number;
 
     /** By URL, the node that answered last, unless a later request failed. */
@@ -27,13 +31,31 @@ export class Nodes {
         this.#current = Math.floor(random * this.#urls.length);
     }
 
+    liveness(url: string): Liveness {
+        const liveness = this.#liveness.get(url) ?? new Liveness(url);
+        this.#liveness.set(url, liveness);
+        return liveness;
+    }
+
+    /** How many URLs are worth a try. */
     get count(): number {
-        return this.#urls.length;
+        return this.#urls.filter((url) => this.#isUsable(url)).length;
+    }
+
+    #isUsable(url: string): boolean {
+        return !this.liveness(url).isSilent || this.#urls.every((other) => this.liveness(other).isSilent);
     }
 
     /** For requests that every node answers by itself. */
     get current(): string {
+        while (!this.#isUsable(this.#urls[this.#current] ?? '')) {
+            this.#moveOn();
+        }
         return this.#urls[this.#current] ?? '';
+    }
+
+    #moveOn(): void {
+        this.#current = (this.#current + 1) % this.#urls.length;
     }
 
     /** For requests that other nodes forward to the leader. */
@@ -42,7 +64,7 @@ export class Nodes {
     }
 
     get #urlOfLeader(): string | undefined {
-        return this.#urls.find((url) => this.#leader !== null && this.#ids.get(url) === this.#leader);
+        return this.#urls.find((url) => this.#leader !== null && this.#ids.get(url) === this.#leader && this.#isUsable(url));
     }
 
     /**
@@ -64,8 +86,9 @@ export class Nodes {
     failed(url: string): void {
         this.#ids.delete(url);
         if (url === this.current) {
-            this.#current = (this.#current + 1) % this.#urls.length;
+            this.#moveOn();
         }
+        this.#urls.filter((other) => other !== url).forEach((other) => { this.liveness(other).recheck(); });
     }
 
     /** URLs to be asked for their node, because one of them may be the leader's; none again for a while. */

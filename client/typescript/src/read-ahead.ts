@@ -1,3 +1,4 @@
+import type {Sent} from './groups.js';
 import {RequestSocket} from './socket.js';
 import {onAbort} from './watchdog.js';
 
@@ -10,7 +11,7 @@ const WAIT_MILLIS = 250;
 /** The pause after a socket that never worked, as with a proxy that has no WebSockets. */
 const RECONNECT_MILLIS = 10_000;
 
-/** How long a consumer that stops waits for the receives in flight. */
+/** How long a consumer that stops waits for the receives in flight, and for their repetitions. */
 const FINISH_MILLIS = 3_000;
 
 /**
@@ -20,6 +21,9 @@ const FINISH_MILLIS = 3_000;
  */
 export class ReadAhead<B> {
     readonly #pending: Promise<B | undefined>[] = [];
+    readonly #givenUp = new AbortController();
+    /** The last repetition. They leave one after the other, so that batches keep their order. */
+    #repeated: Promise<B | undefined> = Promise.resolve(undefined);
     #socket: RequestSocket | undefined;
     #hasFailed = false;
     #nextConnect = -Infinity;
@@ -29,10 +33,9 @@ export class ReadAhead<B> {
     #isBusy = false;
     #finished: Promise<void> | undefined;
 
-    /** @param receive resolves to undefined if it fails */
     constructor(
         private readonly connect: () => RequestSocket,
-        private readonly receive: (socket: RequestSocket, size: number, waitMillis: number) => Promise<B | undefined>,
+        private readonly receive: (socket: RequestSocket, size: number, waitMillis: number) => Sent<B>,
     ) {}
 
     /** Reports the batch that the handlers get next, wherever it came from. */
@@ -59,10 +62,20 @@ export class ReadAhead<B> {
         const socket = size > 1 && this.#isBusy && (this.#hasBacklog || now < this.#recentUntil) ? this.#openSocket(now) : undefined;
         let waits = isBesideAcks || !this.#hasBacklog;
         while (socket !== undefined && this.#pending.length < (this.#hasBacklog ? credit : 1)) {
-            this.#pending.push(this.receive(socket, size, waits ? WAIT_MILLIS : 0));
+            this.#pending.push(this.#responseTo(this.receive(socket, size, waits ? WAIT_MILLIS : 0)));
             waits = false;
         }
         return socket !== undefined;
+    }
+
+    async #responseTo(sent: Sent<B>): Promise<B | undefined> {
+        const batch = await sent.response;
+        if (batch !== undefined) {
+            this.#nextConnect = -Infinity;
+            return batch;
+        }
+        this.#hasFailed = true;
+        return (this.#repeated = this.#repeated.then(() => sent.repeat(this.#givenUp.signal)));
     }
 
     /** Undefined while there is none; connects in the background. */
@@ -89,11 +102,6 @@ export class ReadAhead<B> {
         const messages = await this.#pending[0];
         void this.#pending.shift();
         leave();
-        if (messages === undefined) {
-            this.#hasFailed = true;
-        } else {
-            this.#nextConnect = -Infinity;
-        }
         return messages;
     }
 
@@ -103,7 +111,10 @@ export class ReadAhead<B> {
     }
 
     async #drain(): Promise<void> {
-        const timer = setTimeout(() => { this.#socket?.close(); }, FINISH_MILLIS);
+        const timer = setTimeout(() => {
+            this.#givenUp.abort();
+            this.#socket?.close();
+        }, FINISH_MILLIS);
         await Promise.all(this.#pending);
         clearTimeout(timer);
         this.#socket?.close();

@@ -1,3 +1,4 @@
+import type {Attempt} from './attempt.js';
 import {retryMillis} from './backoff.js';
 import {noAnswer, PenstockError, refusal, unexpectedAnswer} from './errors.js';
 import type {Nodes} from './nodes.js';
@@ -12,6 +13,8 @@ const ASK_MILLIS = 2_000;
 
 /** After this time without a failure the next one counts as the first. Longer than the longest pause. */
 const FORGOTTEN_MILLIS = 10_000;
+
+const UTF8 = new TextDecoder();
 
 /** Returns the key, or a token for one stream. */
 export type TokenSource = () => string | Promise<string>;
@@ -29,6 +32,8 @@ export interface Call {
     body?: unknown;
     /** Takes the place of the body after a fault. */
     repeatedBody?: unknown;
+    /** Of a receive. */
+    attempt?: Attempt;
 }
 
 export interface RequestOptions {
@@ -38,6 +43,8 @@ export interface RequestOptions {
     onAnswer?: () => void;
     /** How long the server may hold the request. */
     holdMillis?: number;
+    /** Whether the request is cut short when its node falls silent. It must be safe to repeat. */
+    leavesSilentNode?: boolean;
     /** How long the request is repeated. */
     retryMillis: number;
 }
@@ -60,7 +67,7 @@ export class Transport {
         const accept = call.accept ?? 'application/json';
         const token = await this.#checkedToken();
         const url = new URL(node + call.path);
-        const headers: Record<string, string> = {accept, ...call.headers};
+        const headers: Record<string, string> = {accept, ...call.headers, ...call.attempt?.next()};
         if (isStreamToken(token)) {
             url.searchParams.set('token', token);
         } else {
@@ -73,6 +80,7 @@ export class Transport {
             init.body = JSON.stringify(call.body);
         }
         const response = await watchdog.within(holdMillis + ANSWER_MILLIS, fetch(url, init));
+        this.nodes.liveness(node).heard();
         this.nodes.answered(node, response.headers.get('penstock-node'), response.headers.get('penstock-leader'));
         if (!response.ok) {
             throw await watchdog.within(ANSWER_MILLIS, refusal(node, response));
@@ -95,13 +103,13 @@ export class Transport {
         for (let call = first; ; call = {...first, body: first.repeatedBody ?? first.body}) {
             options.signal?.throwIfAborted();
             const node = isForLeader(call) ? this.nodes.leader : this.nodes.current;
-            const watchdog = new Watchdog(options.signal);
+            const watchdog = new Watchdog(options.signal, options.leavesSilentNode === true ? this.nodes.liveness(node) : undefined);
             try {
                 const response = await this.open(node, call, watchdog, options.holdMillis);
                 if (isForLeader(call)) {
                     this.nodes.toAsk(performance.now()).forEach((other) => void this.#ask(other));
                 }
-                return (await watchdog.within(ANSWER_MILLIS, response.json())) as T;
+                return JSON.parse(await textOf(response, watchdog)) as T;
             } catch (error) {
                 await retries.afterFailure(node, error, options.signal);
             } finally {
@@ -117,6 +125,7 @@ export class Transport {
             url: node.replace(/^http/, 'ws') + path,
             token: () => this.#checkedToken(),
             isCurrent: () => this.nodes.leader === node,
+            witness: this.nodes.liveness(node),
             answerMillis: ANSWER_MILLIS,
             onSilence: () => { this.nodes.failed(node); },
         });
@@ -145,6 +154,26 @@ export class Transport {
     }
 }
 
+/** Reads piece by piece, so that a large response that trickles in is not taken for silence. */
+async function textOf({body}: Response, watchdog: Watchdog): Promise<string> {
+    const reader = body?.getReader();
+    const pieces: Uint8Array[] = [];
+    while (reader !== undefined) {
+        const {done, value} = await watchdog.within(ANSWER_MILLIS, reader.read());
+        if (done) {
+            break;
+        }
+        pieces.push(value);
+    }
+    const bytes = new Uint8Array(pieces.reduce((length, piece) => length + piece.length, 0));
+    let length = 0;
+    for (const piece of pieces) {
+        bytes.set(piece, length);
+        length += piece.length;
+    }
+    return UTF8.decode(bytes);
+}
+
 /** Requests about groups, and those of SQS. What else the leader handles is rare, and may be forwarded. */
 function isForLeader({path}: Call): boolean {
     return path.startsWith('/v1/groups') || path === '/';
@@ -160,17 +189,24 @@ function isForNext(cause: unknown): boolean {
     return cause instanceof Error && 'digest' in cause;
 }
 
-/** Decides after a failed attempt whether there is another one, and waits for it. */
+/** Decides after a failed request whether there is another one, and waits for it. */
 export class Retries {
     readonly #nodes: Nodes;
     readonly #options: RequestOptions;
     readonly #begin = performance.now();
+    /** Since the last pause. */
     #failures = 0;
-    #lastFailure = 0;
+    #firstFailure = 0;
+    #lastFailure = -Infinity;
 
     constructor(nodes: Nodes, options: RequestOptions) {
         this.#nodes = nodes;
         this.#options = options;
+    }
+
+    /** The next failure counts as the first. */
+    reset(): void {
+        this.#lastFailure = -Infinity;
     }
 
     /** Throws the error if it does not pass or the time is over. An abort ends the pause, and is for the caller to notice. */
@@ -188,9 +224,16 @@ export class Retries {
         }
         this.#options.onRetry?.(error);
         this.#nodes.failed(node);
-        this.#failures = now - this.#lastFailure > FORGOTTEN_MILLIS ? 1 : this.#failures + 1;
+        if (now - this.#lastFailure > FORGOTTEN_MILLIS) {
+            this.#firstFailure = now;
+            this.#failures = 0;
+        }
         this.#lastFailure = now;
-        const round = Math.ceil(this.#failures / this.#nodes.count);
-        await sleep(retryMillis(round, error.retryAfterMillis, Math.random()), signal);
+        // A node without a leader asks for a second too, but the election may end at any moment.
+        const askedMillis = error.status === 429 || error.code === 'OVERLOADED' ? error.retryAfterMillis : 0;
+        if (++this.#failures >= this.#nodes.count || askedMillis > 0) {
+            this.#failures = 0;
+            await sleep(retryMillis(now - this.#firstFailure, askedMillis, Math.random()), signal);
+        }
     }
 }

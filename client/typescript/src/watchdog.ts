@@ -18,12 +18,20 @@ export function onAbort(signal: AbortSignal | undefined, callback: () => void): 
     return () => all.delete(callback);
 }
 
-/** Ends a request when its caller does, or when a step of it takes too long. */
+/** Knows whether a node is there. */
+export interface Witness {
+    /** Learns that something has come from the node. */
+    heard(): void;
+    /** Calls back if the node falls silent. Returns a function that ends the wait. */
+    watch(abandon: () => void): () => void;
+}
+
+/** Ends a request when its caller does, when a step of it takes too long, or when the witness finds its node silent. */
 export class Watchdog {
     readonly #controller = new AbortController();
     readonly #leaveParent: () => void;
 
-    constructor(parent: AbortSignal | undefined) {
+    constructor(parent: AbortSignal | undefined, private readonly witness?: Witness) {
         this.#leaveParent = onAbort(parent, () => { this.#controller.abort(parent?.reason); });
     }
 
@@ -37,9 +45,13 @@ export class Watchdog {
         const timer = setTimeout(() => {
             this.#controller.abort(new Error(`silent for ${millis / 1_000} s`));
         }, millis);
+        const leave = this.witness?.watch(() => { this.#controller.abort(new Error('it has fallen silent')); });
         try {
-            return await step;
+            const result = await step;
+            this.witness?.heard();
+            return result;
         } finally {
+            leave?.();
             clearTimeout(timer);
         }
     }

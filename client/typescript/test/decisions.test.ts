@@ -4,9 +4,9 @@ import {redeliveryMillis, retryMillis} from '../src/backoff.js';
 import {Nodes} from '../src/nodes.js';
 import {isAfter, positionOf, startOf} from '../src/position.js';
 
-test('pauses are random below a limit that doubles', () => {
-    assert.deepEqual([1, 2, 3, 4, 50].map((round) => retryMillis(round, 0, 0.5)), [50, 100, 200, 400, 2_500]);
-    assert.equal(retryMillis(1, 0, 0), 0);
+test('pauses are random, and grow only when an outage lasts', () => {
+    assert.deepEqual([0, 5_000, 7_000, 9_000, 60_000].map((outage) => retryMillis(outage, 0, 1)), [200, 200, 1_000, 2_000, 5_000]);
+    assert.equal(retryMillis(0, 0, 0), 100);
 });
 
 test('a pause that the server asks for is kept, up to a second', () => {

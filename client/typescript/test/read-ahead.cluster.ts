@@ -3,11 +3,12 @@
 import assert from 'node:assert/strict';
 import {randomUUID} from 'node:crypto';
 import {EventEmitter, once} from 'node:events';
-import {connect, createServer, type AddressInfo} from 'node:net';
 import {test, type TestContext} from 'node:test';
 import type {Leased} from '../src/groups.js';
 import {PenstockClient, type ConsumeOptions, type GroupSettings, type Message} from '../src/index.js';
+import {Liveness} from '../src/liveness.js';
 import {RequestSocket} from '../src/socket.js';
+import {TcpProxy} from './proxy.js';
 import {problem, serve} from './server.js';
 
 const {PENSTOCK_URL: NODE = '', PENSTOCK_TOKEN: TOKEN = '', PENSTOCK_FROM: FROM = ''} = process.env;
@@ -57,9 +58,9 @@ class Backlog {
         });
         context.mock.method(performance, 'now', () => backlog.now);
         globalThis.fetch = (url, init) => {
-            const {receipts = []} = JSON.parse((init?.body ?? '{}') as string) as {receipts?: string[]};
-            const request = (url as URL).pathname.split('/').at(-1) ?? '';
-            backlog.httpAcks.push(...(request === 'ack' ? receipts : []));
+            const {receipts = [], acks = []} = JSON.parse((init?.body ?? '{}') as string) as {receipts?: string[]; acks?: string[]};
+            const request = new URL(url as URL | string).pathname.split('/').at(-1) ?? '';
+            backlog.httpAcks.push(...(request === 'ack' ? receipts : acks.flatMap(receiptsOf)));
             backlog.requests.emit(request, receipts);
             return realFetch(url, init);
         };
@@ -118,20 +119,6 @@ class Backlog {
     }
 }
 
-/** Passes connections on to the node. Returns its URL, and a function that breaks those that exist. */
-async function proxy(context: TestContext): Promise<{url: string; cut: () => void}> {
-    const cuts: (() => void)[] = [];
-    const server = createServer({noDelay: true}, (client) => {
-        const node = connect({host: new URL(NODE).hostname, port: Number(new URL(NODE).port), noDelay: true});
-        const cut = (): void => { [client, node].forEach((side) => side.destroy()); };
-        cuts.push(cut);
-        client.on('error', cut).pipe(node).on('error', cut).pipe(client);
-    });
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    context.after(() => server.close());
-    return {url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, cut: () => { cuts.forEach((cut) => { cut(); }); }};
-}
-
 for (const concurrency of [1, 4]) {
     test(`handles a backlog once, and acknowledges it over one socket (concurrency ${concurrency})`, PATIENCE, async (context) => {
         const backlog = await Backlog.create(context);
@@ -147,13 +134,13 @@ for (const concurrency of [1, 4]) {
 
 test('loses no message and no acknowledgement when the socket is cut, and connects again', PATIENCE, async (context) => {
     const backlog = await Backlog.create(context);
-    const {url, cut} = await proxy(context);
-    backlog.socketsTo = url;
+    const proxy = await TcpProxy.before(context, NODE);
+    backlog.socketsTo = proxy.url;
 
     await backlog.consume(ALL.length, async () => {
         if (backlog.handled.length === FIRST + 4 * BATCH) {
             await backlog.responded;
-            cut();
+            proxy.cut();
         }
     });
 
@@ -319,12 +306,13 @@ test('closes a socket that is idle, but not while a receive waits', PATIENCE, as
             url: `ws://${new URL(NODE).host}/v1/groups/${backlog.group}/receive`,
             token: () => Promise.resolve(TOKEN),
             isCurrent: () => true,
+            witness: new Liveness(NODE),
             answerMillis: 30_000,
             onSilence: () => undefined,
         });
     });
 
-    assert.notEqual(await requests.request({wait: '6s'}), undefined);
+    assert.notEqual(await requests.request({wait: '6s'}).response, undefined);
 
     await once(connection, 'close');
     assert.equal(requests.isOver, true);

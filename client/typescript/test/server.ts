@@ -7,19 +7,27 @@ export interface Received {
     url: URL;
     authorization: string | undefined;
     cacheControl: string | undefined;
+    /** Its id and its number. */
+    attempt: unknown[];
     body: Record<string, unknown>;
 }
 
 type Answer = (request: Received, response: ServerResponse) => void;
 
-/** Starts a server on loopback that answers as the test says, until the test ends. Returns its URL. */
-export async function serve(context: TestContext, answer: Answer): Promise<string> {
+/**
+ * Starts a server on loopback that answers as the test says, until the test ends. Returns its URL.
+ *
+ * @param probe answers the probes, which come whenever a response takes a while
+ */
+export async function serve(context: TestContext, answer: Answer, probe: Answer = (_, response) => response.end()): Promise<string> {
     const take = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
         const body = await text(request);
         const url = new URL(request.url ?? '', 'http://node');
         const content = (body === '' ? {} : JSON.parse(body)) as Record<string, unknown>;
         const {authorization, 'cache-control': cacheControl} = request.headers;
-        answer({url, authorization, cacheControl, body: content}, response);
+        const attempt = [request.headers['penstock-attempt-id'], request.headers['penstock-attempt-number']];
+        const isProbe = url.pathname === '/health/live' && authorization === undefined;
+        (isProbe ? probe : answer)({url, authorization, cacheControl, attempt, body: content}, response);
     };
     const server = createServer((request, response) => void take(request, response));
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

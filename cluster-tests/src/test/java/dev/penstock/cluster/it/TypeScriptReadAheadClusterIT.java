@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code client/typescript/test/read-ahead.cluster.ts}, the tests of the consumer's WebSocket. */
+/** Runs the tests in {@code client/typescript/test} of the consumer's WebSocket, and of lost responses and silent nodes. */
 @OnSharedCluster(SampleTables.class)
 @Tag("slow")
 class TypeScriptReadAheadClusterIT {
@@ -26,6 +26,9 @@ class TypeScriptReadAheadClusterIT {
                 "PENSTOCK_FROM=" + from,
                 "PENSTOCK_ROWS=" + ROWS,
                 "node",
-                "build/test/read-ahead.cluster.js");
+                "--test",
+                "--test-concurrency=1",
+                "build/test/read-ahead.cluster.js",
+                "build/test/failover.cluster.js");
     }
 }
