@@ -10,10 +10,9 @@ from typing import Any
 
 from ._calls import Around, Handler, Wrapped
 from ._consumer import OnError, Work, consume
-from ._errors import PenstockError
 from ._events import Event, Message
 from ._follow import pages, selection_of, start_of
-from ._health import LOG, Health, OnState
+from ._health import LOG, Health, OnState, QuietLog
 from ._leases import MAX_BATCH, Limits
 from ._nodes import parse_urls
 from ._signals import stop_signals
@@ -23,10 +22,6 @@ from ._transport import OnRetry, Transport
 
 def _ignore(_: object) -> None:
     pass
-
-
-def _log_retry(error: PenstockError) -> None:
-    LOG.warning("%s; trying again", error)
 
 
 def _log_error(error: BaseException, message: Message) -> None:
@@ -150,7 +145,7 @@ class PenstockClient:
         transform: Mapping[str, Any] | None = None,
         accept: Sequence[str] = (),
         stop: Flag | None = None,
-        on_retry: OnRetry = _log_retry,
+        on_retry: OnRetry | None = None,
     ) -> Generator[Event, None, None]:
         """Follows a stream. Each event comes once and in order, also when a node is lost.
 
@@ -163,11 +158,12 @@ class PenstockClient:
             transform: What to get of each event.
             accept: The risks to run on purpose, such as `missing_old_values`.
             stop: Ends the loop when it is set.
-            on_retry: Learns of each fault that passes. By default that is logged.
+            on_retry: Learns of each fault that passes. By default that is logged, at most once a minute.
 
         Raises:
             PenstockError: For a fault that does not pass, such as `OFFSET_TRIMMED`.
         """
+        on_retry = QuietLog() if on_retry is None else on_retry
         _check(stream, on_retry)
         is_over = _any_set(stop)
         selection = selection_of(tables, actions, where, transform, accept)
@@ -190,9 +186,10 @@ class PenstockClient:
         transform: Mapping[str, Any] | None = None,
         accept: Sequence[str] = (),
         stop: Flag | None = None,
-        on_retry: OnRetry = _log_retry,
+        on_retry: OnRetry | None = None,
     ) -> AsyncGenerator[Event, None]:
         """Does what `stream` does, for `async for`."""
+        on_retry = QuietLog() if on_retry is None else on_retry
         _check(stream, on_retry)
         cancelled = threading.Event()
         is_over = _any_set(stop, cancelled)

@@ -1,8 +1,8 @@
 import math
 import threading
 from collections.abc import Callable
-from contextlib import closing
-from dataclasses import dataclass
+from contextlib import closing, suppress
+from dataclasses import dataclass, replace
 from functools import partial
 from time import monotonic
 from typing import Any, TypeVar
@@ -15,14 +15,16 @@ from ._events import Message
 from ._health import Health
 from ._leases import EXTEND, Lease, Leases, Limits, Report, Wanted
 from ._threads import TICK_SECONDS, Loop, spawn
-from ._transport import AbandonedError, Call, Transport
+from ._transport import AbandonedError, Attempt, Call, Transport
 
 # How long a receive waits for a message.
 WAIT_SECONDS = 20
 # The wait while messages are held. A stop awaits the response, because what it releases can go to that very receive.
 BUSY_WAIT_SECONDS = 1
-# A stop does not abandon a younger receive, because a response that nobody reads uses up a delivery of its messages.
+# A stop does not abandon a younger receive, because its response is probably in flight.
 YOUNG_SECONDS = 1
+# How long a stop tries to fetch the messages of a receive that it has abandoned. This is enough to leave a silent node.
+FETCH_SECONDS = 2
 # How long a consumer that stops tries to reach the cluster. What it could not report comes again after its lease.
 CLOSE_SECONDS = 5
 
@@ -155,21 +157,40 @@ class Consumer:
         is_busy = self._leases.held > 0
         wait = BUSY_WAIT_SECONDS if is_busy else WAIT_SECONDS
         awaited_until = math.inf if is_busy else monotonic() + YOUNG_SECONDS
-        body = {
-            "max": wanted.max,
-            "max_delivery_count": wanted.max_delivery_count,
-            "withhold_only_expired": wanted.max_delivery_count is not None,
-            "visibility_timeout": self._leases.lease_seconds,
-            "wait": wait,
-        }
+        body = _given(
+            {
+                "max": wanted.max,
+                "max_delivery_count": wanted.max_delivery_count,
+                "withhold_only_expired": wanted.max_delivery_count is not None,
+                "visibility_timeout": self._leases.lease_seconds,
+                "wait": wait,
+            }
+        )
 
         def is_over() -> bool:
             return self._closed.is_set() or (self._is_stopping() and monotonic() >= awaited_until)
 
-        response = self._post("receive", body, is_over, wait)
+        # After a fault a receive does not wait for messages, so that the recovery shows at once.
+        call = Call(f"{self._path}/receive", is_over, body, wait, body | {"wait": 0}, Attempt())
+        try:
+            response = self._send(call)
+        except AbandonedError:
+            response = self._fetch(call)
         with self._lock:
             self._leases.received(wanted, response, monotonic())
             self._may_begin.notify()
+
+    def _fetch(self, abandoned: Call) -> Any:
+        """Repeats a receive, so that the stop can release what the leader may have leased to it."""
+        until = monotonic() + FETCH_SECONDS
+
+        def is_over() -> bool:
+            return self._closed.is_set() or monotonic() >= until
+
+        if abandoned.attempt and abandoned.attempt.number:
+            with suppress(PenstockError):
+                return self._send(replace(abandoned, is_over=is_over, body=abandoned.repeated_body))
+        raise AbandonedError
 
     def _handle_all(self) -> None:
         while True:
@@ -221,9 +242,10 @@ class Consumer:
             "error": report.error,
             "visibility_timeout": self._leases.lease_seconds if report == EXTEND else None,
         }
+        call = Call(f"{self._path}/{report.verb}", self._closed.is_set, _given(body))
         sent_at = monotonic()
         try:
-            results = [result["ok"] for result in self._post(report.verb, body, self._closed.is_set)["results"]]
+            results = [result["ok"] for result in self._send(call)["results"]]
         except PenstockError as fault:
             self._faults.append(fault)
             results = [False] * len(leases)
@@ -232,10 +254,11 @@ class Consumer:
             self._may_begin.notify()
             self._may_send.notify_all()
 
-    def _post(self, verb: str, body: dict[str, Any], is_over: Callable[[], bool], wait_seconds: float = 0) -> Any:
-        given = {name: value for name, value in body.items() if value is not None}
-        # After a fault a receive does not wait for messages, so that the recovery shows at once.
-        repeated = given | {"wait": 0} if wait_seconds else None
-        response = self._transport.send(Call(f"{self._path}/{verb}", is_over, given, wait_seconds, repeated))
+    def _send(self, call: Call) -> Any:
+        response = self._transport.send(call)
         self._work.health.answered()
         return response.json
+
+
+def _given(body: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in body.items() if value is not None}

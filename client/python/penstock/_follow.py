@@ -57,6 +57,3 @@ def pages(
             position = {"offset": after, "live": "long-poll", "wait": f"{WAIT_SECONDS}s"}
             if response.json:
                 yield [Event(item) for item in response.json]
-            elif "penstock-leader" not in response.headers:
-                # This node may be cut off from those that get new events.
-                transport.nodes.failed(response.url)

@@ -1,4 +1,4 @@
-"""Keeps the state of a consumer, and logs its faults."""
+"""Keeps the state of a consumer, and logs its faults and those of a reader."""
 
 import logging
 import threading
@@ -29,6 +29,18 @@ class ConsumerState:
 
 
 OnState = Callable[[ConsumerState], object]
+
+
+class QuietLog:
+    """Logs the faults of a reader at most once a minute, because one election causes dozens."""
+
+    def __init__(self) -> None:
+        self._quiet_until = datetime.now(timezone.utc)
+
+    def __call__(self, fault: PenstockError) -> None:
+        if (now := datetime.now(timezone.utc)) >= self._quiet_until:
+            self._quiet_until = now + QUIET
+            LOG.warning("%s; trying again", fault)
 
 
 class Health:

@@ -19,22 +19,28 @@ def parse_urls(urls: str | Sequence[str]) -> list[str]:
 
 
 class Nodes:
-    """Chooses the URL of a request. It keeps to one until that fails, or takes the leader's. Thread-safe."""
+    """Chooses the URL of a request. It keeps to one until that fails, or takes the leader's. Thread-safe.
+
+    A node that has fallen silent is chosen only if all have, until it has responded again.
+    """
 
     def __init__(self, urls: Sequence[str]) -> None:
         self._lock = threading.Lock()
         self._urls = list(urls)
         self._ids: dict[str, str] = {}
+        self._silent: set[str] = set()
         self._leader: str | None = None
         self._next_ask = 0.0
 
     def choose(self, for_leader: bool) -> str:
         with self._lock:
-            return next((url for url, node in self._ids.items() if for_leader and node == self._leader), self._urls[0])
+            leaders = [url for url, node in self._ids.items() if for_leader and node == self._leader]
+            return next((url for url in leaders + self._urls if url not in self._silent), self._urls[0])
 
     def answered(self, url: str, node: str | None, leader: str | None) -> None:
         """Takes the headers in which a response names its node and the leader."""
         with self._lock:
+            self._silent.discard(url)
             if node is not None:
                 self._ids[url] = node
                 # A node that knows no leader is right only about itself.
@@ -47,10 +53,18 @@ class Nodes:
             self._urls.remove(url)
             self._urls.append(url)
 
+    def fell_silent(self, url: str) -> None:
+        with self._lock:
+            self._silent.add(url)
+
+    def silent(self) -> list[str]:
+        with self._lock:
+            return list(self._silent)
+
     def to_ask(self, now: float) -> list[str]:
         """Returns the URLs of which one may be the leader's, and then none for a while."""
         with self._lock:
             if self._leader is None or self._leader in self._ids.values() or now < self._next_ask:
                 return []
             self._next_ask = now + ASK_EVERY_SECONDS
-            return self._urls[1:]
+            return [url for url in self._urls if url != self._urls[0] or url in self._silent]

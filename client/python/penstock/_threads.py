@@ -2,6 +2,7 @@
 
 import asyncio
 import contextvars
+import os
 import threading
 from collections.abc import Awaitable, Callable
 from concurrent.futures import Future, wait
@@ -33,6 +34,22 @@ def spawn(name: str, work: Callable[[], T]) -> Future[T]:
 
     threading.Thread(name=f"penstock-{name}", target=contextvars.copy_context().run, args=(run,), daemon=True).start()
     return outcome
+
+
+class Single:
+    """Runs work in the background, unless the work that it has started before still runs. Thread-safe."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+        self._lock = threading.Lock()
+        # A forked child does not have the threads of its parent.
+        self._by_process: dict[int, Future[object]] = {}
+
+    def start(self, work: Callable[[], object]) -> None:
+        with self._lock:
+            last = self._by_process.get(os.getpid())
+            if last is None or last.done():
+                self._by_process = {os.getpid(): spawn(self._name, work)}
 
 
 async def in_thread(name: str, work: Callable[[], T], cancelled: threading.Event) -> T:

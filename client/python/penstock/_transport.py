@@ -1,34 +1,47 @@
 import json
 import random
-import socket
 import ssl
-import threading
-import time
+import uuid
 from collections.abc import Callable, Sequence
-from concurrent.futures import wait
-from contextlib import suppress
+from concurrent.futures import FIRST_COMPLETED, Future, wait
 from dataclasses import dataclass, replace
 from functools import partial
-from http.client import HTTPConnection, HTTPException, HTTPMessage, HTTPSConnection
+from http.client import HTTPException, HTTPMessage
+from time import monotonic, sleep
 from typing import Any
-from urllib.parse import urlsplit
 
+from ._connections import Reply
 from ._errors import PenstockError, unexpected_answer
 from ._json import parse
 from ._nodes import Nodes
-from ._threads import TICK_SECONDS, spawn
+from ._threads import TICK_SECONDS, Single, spawn
+from ._watch import MAX_ALLOWANCE_SECONDS, PROBE_PATH, Watch
 
 CONNECT_SECONDS = 5
 # This is longer than a node needs for any response.
 ANSWER_SECONDS = 15
-# Nodes and proxies close idle connections, by default after a longer time than this.
-IDLE_SECONDS = 4
+# An election is over after this time. Until then the pauses stay short, so that the new leader is found at once.
+ELECTION_SECONDS = 5
+MIN_PAUSE_SECONDS = 0.2
+MAX_PAUSE_SECONDS = 5
 
 OnRetry = Callable[[PenstockError], object]
 
 
 class AbandonedError(Exception):
     """The caller has stopped waiting for a request."""
+
+
+class Attempt:
+    """Names a receive, so that a repetition gets the messages of a response that was lost."""
+
+    def __init__(self) -> None:
+        self._id = uuid.uuid4().hex
+        self.number = 0
+
+    def next_headers(self) -> dict[str, str]:
+        self.number += 1
+        return {"Penstock-Attempt-Id": self._id, "Penstock-Attempt-Number": str(self.number)}
 
 
 @dataclass(frozen=True)
@@ -42,6 +55,9 @@ class Call:
     """How long the node may hold the request."""
     repeated_body: dict[str, Any] | None = None
     """Takes the place of the body after a fault."""
+    attempt: Attempt | None = None
+    is_watched: bool = True
+    """Whether to give the request up when its node falls silent."""
 
 
 @dataclass(frozen=True)
@@ -51,121 +67,114 @@ class Response:
     json: Any
 
 
-def retry_seconds(rounds: int, chance: float) -> float:
-    """The pause when each node has failed this often. It is random, so that clients do not return together."""
-    return min(5.0, 0.1 * 2.0 ** min(rounds, 6)) * (1 + chance) / 2
+class Outage:
+    """Paces the tries after faults. A pause comes only before a node that has failed since the last pause."""
+
+    def __init__(self) -> None:
+        self._paused_seconds = 0.0
+        self._failed: set[str] = set()
+
+    def pause_seconds(self, failed: str, following: str) -> float:
+        self._failed.add(failed)
+        if following not in self._failed:
+            return 0
+        self._failed.clear()
+        longest = min(MAX_PAUSE_SECONDS, max(MIN_PAUSE_SECONDS, (self._paused_seconds - ELECTION_SECONDS) / 2))
+        # It is random, so that clients do not return together.
+        pause = random.uniform(longest / 2, longest)
+        self._paused_seconds += pause
+        return pause
 
 
 class Transport:
     """Sends the requests of one consumer or one reader, and keeps their connections. Thread-safe."""
 
     def __init__(self, urls: Sequence[str], token: str, tls: ssl.SSLContext | None, on_retry: OnRetry) -> None:
-        self.nodes = Nodes(random.sample(urls, len(urls)))
-        self._count = len(urls)
+        self._nodes = Nodes(random.sample(urls, len(urls)))
+        self._watches = {url: Watch(url, tls, partial(self._nodes.fell_silent, url)) for url in urls}
+        self._askers = {url: Single("ask") for url in urls}
         self._headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
-        self._tls = tls
         self._on_retry = on_retry
-        self._lock = threading.Lock()
-        self._idle: dict[str, list[tuple[HTTPConnection, float]]] = {url: [] for url in urls}
-        self._closed = threading.Event()
 
     def send(self, call: Call) -> Response:
         """Repeats the request on other nodes for as long as its fault may pass."""
         for_leader = call.path.startswith("/v1/groups/")
-        for other in self.nodes.to_ask(time.monotonic()) if for_leader else []:
-            spawn("ask", partial(self._attempt, other, Call("/health/live", self._closed.is_set)))
+        for other in self._nodes.to_ask(monotonic()) if for_leader else []:
+            self._ask(other)
         untrusted = set()
-        failures = 0
+        outage = Outage()
         while not call.is_over():
-            url = self.nodes.choose(for_leader)
+            url = self._nodes.choose(for_leader)
             try:
-                return self._attempt(url, call)
+                return self._try(url, call)
             except PenstockError as error:
                 if isinstance(error.__cause__, ssl.SSLCertVerificationError):
                     untrusted.add(url)
-                if not error.passes or len(untrusted) == self._count:
+                if not error.passes or len(untrusted) == len(self._watches):
                     raise
                 self._on_retry(error)
-            self.nodes.failed(url)
-            until = time.monotonic() + retry_seconds(failures // self._count, random.random())
-            while (left := until - time.monotonic()) > 0 and not call.is_over():
-                time.sleep(min(left, TICK_SECONDS))
-            failures += 1
+            self._nodes.failed(url)
+            for silent in self._nodes.silent():
+                self._ask(silent)
+            until = monotonic() + outage.pause_seconds(url, self._nodes.choose(for_leader))
+            while (left := until - monotonic()) > 0 and not call.is_over():
+                sleep(min(left, TICK_SECONDS))
             call = replace(call, body=call.repeated_body or call.body)
         raise AbandonedError
 
     def close(self) -> None:
-        with self._lock:
-            self._closed.set()
-            for idle in self._idle.values():
-                while idle:
-                    idle.pop()[0].close()
+        for watch in self._watches.values():
+            watch.pool.close()
 
-    def _attempt(self, url: str, call: Call) -> Response:
+    def _ask(self, url: str) -> None:
+        """Finds out in the background whether a node responds, and whether it is the leader."""
+        until = monotonic() + MAX_ALLOWANCE_SECONDS
+        call = Call(PROBE_PATH, lambda: self._watches[url].pool.is_closed or monotonic() >= until, is_watched=False)
+        self._askers[url].start(partial(self._try, url, call))
+
+    def _try(self, url: str, call: Call) -> Response:
         try:
-            status, headers, body = self._exchange(url, call)
-            self.nodes.answered(url, headers["penstock-node"], headers["penstock-leader"])
-            kind = headers.get_content_type()
-            if status == 204 or (status == 200 and kind == "application/json"):
-                return Response(url, headers, parse(body) if status == 200 else None)
+            reply = self._exchange(self._watches[url], call)
+            self._nodes.answered(url, reply.headers["penstock-node"], reply.headers["penstock-leader"])
+            kind = reply.headers.get_content_type()
+            if reply.status == 204 or (reply.status == 200 and kind == "application/json"):
+                return Response(url, reply.headers, parse(reply.body) if reply.status == 200 else None)
             if kind == "application/problem+json":
-                raise PenstockError(status, parse(body))
+                raise PenstockError(reply.status, parse(reply.body))
         except (OSError, HTTPException, ValueError) as cause:
             detail = f"no answer from {url}: {cause}"
             if isinstance(cause, ssl.SSLCertVerificationError):
                 detail += "; for a private authority set PENSTOCK_CA_FILE, or pass ca_file"
             raise PenstockError(0, {"code": "NO_ANSWER", "detail": detail}) from cause
         # A redirect ends here too, because it would take the key to another server.
-        raise unexpected_answer(url, status, kind)
+        raise unexpected_answer(url, reply.status, kind)
 
-    def _exchange(self, url: str, call: Call) -> tuple[int, HTTPMessage, bytes]:
+    def _exchange(self, watch: Watch, call: Call) -> Reply:
         """Another thread makes the calls that block, so that this one can abandon them."""
-        connection = self._connection(url)
-        abandoned = threading.Event()
+        alarm: Future[Any] = watch.alarm if call.is_watched else Future()
+        headers = self._headers | (call.attempt.next_headers() if call.attempt else {})
+        connection = watch.pool.take()
 
-        def exchange() -> tuple[int, HTTPMessage, bytes]:
-            if connection.sock is None:
-                connection.connect()
-            if abandoned.is_set():
-                raise AbandonedError
-            connection.sock.settimeout(call.wait_seconds + ANSWER_SECONDS)
+        def exchange() -> Reply:
+            connection.open(CONNECT_SECONDS)
             body = None if call.body is None else json.dumps(call.body).encode()
-            connection.request("POST" if body else "GET", urlsplit(url).path + call.path, body, self._headers)
-            with connection.getresponse() as response:
-                return response.status, response.headers, response.read()
+            return connection.exchange(call.path, body, headers, call.wait_seconds + ANSWER_SECONDS)
 
+        since = monotonic()
         outcome = spawn("request", exchange)
         try:
-            while not wait([outcome], TICK_SECONDS).done:
+            while outcome not in wait([outcome, alarm], TICK_SECONDS, FIRST_COMPLETED).done:
                 if call.is_over():
                     raise AbandonedError
-            result = outcome.result()
+                if alarm.done():
+                    raise TimeoutError("the node has fallen silent")
+                if call.is_watched:
+                    watch.waits(since)
+            reply = outcome.result()
         except BaseException:
-            abandoned.set()
-            if (open_socket := connection.sock) is not None:
-                with suppress(OSError):
-                    # The method of an SSLSocket would also turn off the encryption of what is still being sent.
-                    socket.socket.shutdown(open_socket, socket.SHUT_RDWR)
+            connection.abort()
             outcome.add_done_callback(lambda _: connection.close())
             raise
-        self._keep(url, connection)
-        return result
-
-    def _connection(self, url: str) -> HTTPConnection:
-        with self._lock:
-            idle = self._idle[url]
-            while idle and time.monotonic() - idle[0][1] > IDLE_SECONDS:
-                idle.pop(0)[0].close()
-            if idle:
-                return idle.pop()[0]
-        parts = urlsplit(url)
-        if parts.scheme == "https":
-            return HTTPSConnection(parts.netloc, timeout=CONNECT_SECONDS, context=self._tls)
-        return HTTPConnection(parts.netloc, timeout=CONNECT_SECONDS)
-
-    def _keep(self, url: str, connection: HTTPConnection) -> None:
-        with self._lock:
-            if self._closed.is_set():
-                connection.close()
-            else:
-                self._idle[url].append((connection, time.monotonic()))
+        watch.responded(reply.seconds)
+        watch.pool.keep(connection)
+        return reply

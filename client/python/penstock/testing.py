@@ -134,7 +134,8 @@ class ThrowawayNode:
         url, token = self.variables["PENSTOCK_URL"], self.variables["PENSTOCK_TOKEN"]
         with closing(Transport([url], token, None, _give_up)) as transport:
             try:
-                return transport.send(Call(path, lambda: False, body, _WAIT_SECONDS)).json
+                # These requests are not safe to repeat, so a slow node must not cut them short.
+                return transport.send(Call(path, lambda: False, body, _WAIT_SECONDS, is_watched=False)).json
             except PenstockError as error:
                 # The report of a test would bury the cause under the frames of the transport.
                 raise error.with_traceback(None) from None

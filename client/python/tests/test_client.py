@@ -3,7 +3,6 @@
 import asyncio
 import socket
 import ssl
-import subprocess
 import tempfile
 import threading
 import unittest
@@ -13,6 +12,9 @@ from typing import Any
 
 from penstock import Message, PenstockClient, PenstockError
 from penstock._nodes import Nodes
+from penstock._transport import Outage
+
+from .proxy import server_tls
 
 KEY = "id.secret"
 
@@ -91,12 +93,7 @@ class ClientTest(unittest.TestCase):
 
     def test_should_trust_only_the_given_authority(self) -> None:
         with tempfile.TemporaryDirectory() as directory:
-            command = "openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out certificate -subj /CN=node"
-            command += " -addext subjectAltName=IP:127.0.0.1"
-            subprocess.run(command.split(), cwd=directory, check=True, capture_output=True)
-            tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-            tls.load_cert_chain(f"{directory}/certificate", f"{directory}/key")
-            url = self.serve(tls)
+            url = self.serve(server_tls(directory))
             trusting = PenstockClient(url, KEY, ca_file=f"{directory}/certificate")
 
         with self.assertRaisesRegex(PenstockError, "set PENSTOCK_CA_FILE"):
@@ -116,6 +113,19 @@ class ClientTest(unittest.TestCase):
         self.client.consume("group", print, stop=stop, on_retry=on_retry)
 
         self.assertEqual(codes, ["NO_ANSWER"] * 3)
+
+    def test_should_try_again_if_a_connection_ends_within_the_head_of_a_response(self) -> None:
+        self.port.listen()
+        stop = threading.Event()
+
+        def respond() -> None:
+            with self.port.accept()[0] as connection:
+                connection.recv(65_536)
+                connection.sendall(b"HTTP/1.1 200 OK\r\nContent-Ty")
+
+        threading.Thread(target=respond).start()
+
+        self.assertEqual(list(self.client.stream("main", stop=stop, on_retry=lambda _: stop.set())), [])
 
     def test_should_hang_up_on_a_silent_server_when_it_is_cancelled(self) -> None:
         self.port.listen()
@@ -144,3 +154,24 @@ class ClientTest(unittest.TestCase):
         nodes.failed("c")
         nodes.failed("a")
         self.assertEqual(nodes.choose(for_leader=True), "b")
+
+    def test_should_avoid_a_silent_leader_until_it_has_responded(self) -> None:
+        nodes = Nodes(["a", "b"])
+        nodes.answered("a", "n1", "n1")
+
+        nodes.fell_silent("a")
+        nodes.answered("b", "n2", "n1")
+        nodes.failed("b")
+
+        self.assertEqual(nodes.choose(for_leader=True), "b")
+        nodes.answered("a", "n1", "n1")
+        self.assertEqual(nodes.choose(for_leader=True), "a")
+
+    def test_should_pause_only_before_a_node_that_has_failed_and_long_only_after_an_election(self) -> None:
+        outage = Outage()
+
+        pauses = [outage.pause_seconds(*nodes) for _ in range(100) for nodes in (("a", "b"), ("b", "a"))]
+
+        self.assertEqual(set(pauses[::2]), {0})
+        self.assertTrue(all(0.1 <= pause <= 0.2 for pause in pauses[1:50:2]))
+        self.assertTrue(2.5 <= pauses[-1] <= 5)

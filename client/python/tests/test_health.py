@@ -8,7 +8,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
 from penstock import ConsumerState, PenstockClient, PenstockError
-from penstock._health import Health
+from penstock._health import Health, QuietLog
 
 SUBJECT = "the consumer of group 'work' "
 
@@ -35,6 +35,15 @@ class HealthTest(unittest.TestCase):
                 "works again after 90 s",
             ],
         )
+
+    def test_should_log_one_of_the_faults_that_an_election_gives_a_reader(self) -> None:
+        on_retry = QuietLog()
+
+        with self.assertLogs("penstock") as log:
+            for _ in range(30):
+                on_retry(PenstockError(503, {"code": "NO_LEADER", "detail": "wait"}))
+
+        self.assertEqual([record.getMessage() for record in log.records], ["NO_LEADER: wait; trying again"])
 
     def test_should_tell_a_fault_the_recovery_without_waiting_for_messages_and_the_end(self) -> None:
         waits: list[int] = []
