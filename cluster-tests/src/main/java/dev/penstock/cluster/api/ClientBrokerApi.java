@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * {@link BrokerApi} over the Java client that we ship, asked for one node and without its retries. The log and the health
+ * {@link BrokerApi} over the Java client that we ship, by default for one node and without its retries. The log and the health
  * probes are read as they come: the client does not keep an event's bytes. Thread-safe.
  */
 public final class ClientBrokerApi implements BrokerApi {
@@ -30,9 +30,17 @@ public final class ClientBrokerApi implements BrokerApi {
     private final RawNodeApi raw;
 
     public ClientBrokerApi(String url, String token) {
-        ClientOptions options = new ClientOptions(CONNECT_TIMEOUT, RESPONSE_TIMEOUT, Duration.ZERO, null);
-        this.client = new PenstockClient(List.of(URI.create(url)), token, options);
-        this.raw = new RawNodeApi(url, token);
+        this(List.of(url), token, new ClientOptions(CONNECT_TIMEOUT, RESPONSE_TIMEOUT, Duration.ZERO, null));
+    }
+
+    private ClientBrokerApi(List<String> urls, String token, ClientOptions options) {
+        this.client = new PenstockClient(urls.stream().map(URI::create).toList(), token, options);
+        this.raw = new RawNodeApi(urls.getFirst(), token);
+    }
+
+    /** Begins at the first node, and repeats requests at the others, as the client of an application does. */
+    public static BrokerApi ofCluster(List<String> urls, String token) {
+        return new ClientBrokerApi(urls, token, ClientOptions.defaults());
     }
 
     @Override

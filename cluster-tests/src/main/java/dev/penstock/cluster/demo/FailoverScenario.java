@@ -1,6 +1,7 @@
 package dev.penstock.cluster.demo;
 
 import dev.penstock.cluster.api.BrokerApi;
+import dev.penstock.cluster.api.ClientBrokerApi;
 import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.check.History;
 import dev.penstock.cluster.check.HistoryChecker;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,20 +73,24 @@ final class FailoverScenario {
         try (Workload workload = new Workload(jdbcUrl, ledger, options.rate(), seed)) {
             screen.step("load of " + Math.round(options.rate()) + " rows/s on five sessions, seed " + seed);
             workload.start();
-            record.startWatch();
             makeTrouble(begin);
             workload.stop(STOP_PATIENCE);
-            long silence = drain();
-            return conclude(workload, from, silence);
+            drain();
+            return conclude(workload, from);
         } finally {
             stopConsumers();
         }
     }
 
     private void startConsumers() {
-        for (int i = 0; i < demo.nodes().size(); i++) {
+        List<String> urls =
+                new ArrayList<>(demo.nodes().stream().map(BrokerApi::url).toList());
+        for (int i = 0; i < urls.size(); i++) {
+            Collections.rotate(urls, 1);
+            BrokerApi cluster =
+                    ClientBrokerApi.ofCluster(urls, demo.parts().state().key().token());
             Consumer consumer = new Consumer(
-                    demo.nodes(), i, DemoRun.GROUP, Consumer.MAX_MESSAGES, Duration.ofSeconds(1), ledger, record);
+                    List.of(cluster), 0, DemoRun.GROUP, Consumer.MAX_MESSAGES, Duration.ofSeconds(1), ledger, record);
             Thread thread = new Thread(consumer, "penstock-consumer-" + i);
             thread.setDaemon(true);
             thread.start();
@@ -145,13 +151,11 @@ final class FailoverScenario {
         }
     }
 
-    /** Returns the longest time without an answer, from the start of the load until all was acked. */
-    private long drain() throws InterruptedException {
+    private void drain() throws InterruptedException {
         long deadline = System.nanoTime() + DRAIN_PATIENCE.toNanos();
         while (!ledger.isDrained() && System.nanoTime() < deadline) {
             TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
         }
-        long silence = record.longestSilenceMillis();
         if (ledger.isDrained()) {
             screen.step("all delivered and acked");
             TimeUnit.NANOSECONDS.sleep(AFTERMATH.toNanos());
@@ -159,10 +163,9 @@ final class FailoverScenario {
             screen.step("not all delivered after " + DRAIN_PATIENCE.toSeconds() + " s; last failure of a consumer: "
                     + record.lastFailure());
         }
-        return silence;
     }
 
-    private int conclude(Workload workload, long from, long silence) throws IOException, InterruptedException {
+    private int conclude(Workload workload, long from) throws IOException, InterruptedException {
         stopConsumers();
         long end = logEnd();
         screen.step("comparing " + (end - from) + " events of each node");
@@ -179,11 +182,11 @@ final class FailoverScenario {
         Verdict verdict = new HistoryChecker(history).check(DemoRun.VISIBILITY.toNanos());
         verdict.examples().forEach(screen::text);
         difference.ifPresent(offset -> screen.text("the nodes' logs differ at offset " + offset));
-        report(verdict, difference.isEmpty(), end - from, silence);
+        report(verdict, difference.isEmpty(), end - from);
         return verdict.clean() && difference.isEmpty() ? EXIT_OK : EXIT_CHECK_FAILED;
     }
 
-    private void report(Verdict verdict, boolean equal, long events, long silence) {
+    private void report(Verdict verdict, boolean equal, long events) {
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("scenario", "failover");
         result.put("committed", verdict.committed());
@@ -192,7 +195,7 @@ final class FailoverScenario {
         result.put("redelivered", verdict.redelivered());
         result.put("duplicated", verdict.duplicated());
         result.put("out_of_order", verdict.outOfOrder());
-        result.put("unavailable_ms", silence);
+        result.put("latest_row_ms", record.latestRowMillis());
         result.put("kills", KILLS);
         result.put("log_events", events);
         result.put("logs_equal", equal);

@@ -100,16 +100,18 @@ public final class Consumer implements Runnable {
             return;
         }
         long answered = System.nanoTime();
-        record.answered(answered);
+        Instant now = Instant.now();
         if (received.messages().isEmpty()) {
             return;
         }
         for (Message message : received.messages()) {
-            record.delivered(new Delivery(
-                    message.event().offset(), message.deliveryCount(), received.logIndex(), asked, answered));
+            record.delivered(
+                    new Delivery(
+                            message.event().offset(), message.deliveryCount(), received.logIndex(), asked, answered),
+                    Duration.between(message.event().commitTime(), now));
         }
         Message newest = received.messages().get(received.messages().size() - 1);
-        record.lag(Duration.between(newest.event().commitTime(), Instant.now()));
+        record.lag(Duration.between(newest.event().commitTime(), now));
         LockSupport.parkNanos(WORK.toNanos());
         ack(received.messages());
     }

@@ -4,10 +4,12 @@ import dev.penstock.cluster.check.Delivery;
 import dev.penstock.cluster.check.Settlement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the consumers of one group were given and acked, and the longest time without an answer. Thread-safe. */
+/** What the consumers of one group were given and acked, and the latest row. Thread-safe. */
 public final class ConsumerRecord {
     private final boolean keep;
     private final List<Delivery> deliveries = new ArrayList<>();
@@ -15,8 +17,8 @@ public final class ConsumerRecord {
     private final List<Failure> failures = new ArrayList<>();
     private final AtomicLong redelivered = new AtomicLong();
     private final AtomicLong lagMillis = new AtomicLong();
-    private long lastResponseNanos;
-    private long longestSilenceNanos;
+    private final Set<Long> seenOffsets = new HashSet<>();
+    private long latestRowMillis;
     private String lastFailure = "";
 
     /** A request without a success, at the node with this URL. */
@@ -27,17 +29,6 @@ public final class ConsumerRecord {
         this.keep = keep;
     }
 
-    /** Starts the measurement of the time without a response. */
-    public synchronized void startWatch() {
-        lastResponseNanos = System.nanoTime();
-        longestSilenceNanos = 0;
-    }
-
-    synchronized void answered(long nowNanos) {
-        longestSilenceNanos = Math.max(longestSilenceNanos, nowNanos - lastResponseNanos);
-        lastResponseNanos = Math.max(lastResponseNanos, nowNanos);
-    }
-
     synchronized void failed(String url, Exception failure) {
         lastFailure = String.valueOf(failure.getMessage());
         if (keep) {
@@ -45,12 +36,15 @@ public final class ConsumerRecord {
         }
     }
 
-    synchronized void delivered(Delivery delivery) {
+    synchronized void delivered(Delivery delivery, Duration sinceCommit) {
         if (delivery.count() > 1) {
             redelivered.incrementAndGet();
         }
         if (keep) {
             deliveries.add(delivery);
+            if (seenOffsets.add(delivery.offset())) {
+                latestRowMillis = Math.max(latestRowMillis, sinceCommit.toMillis());
+            }
         }
     }
 
@@ -64,10 +58,9 @@ public final class ConsumerRecord {
         lagMillis.set(Math.max(0, lag.toMillis()));
     }
 
-    /** The longest time in which no receive was answered, up to now, milliseconds. */
-    public synchronized long longestSilenceMillis() {
-        long current = System.nanoTime() - lastResponseNanos;
-        return Math.max(longestSilenceNanos, current) / 1_000_000;
+    /** The longest time from a commit until its event first reached a consumer; 0 unless the deliveries are kept. */
+    public synchronized long latestRowMillis() {
+        return latestRowMillis;
     }
 
     /** Why the last request without a success failed; empty if none did. */

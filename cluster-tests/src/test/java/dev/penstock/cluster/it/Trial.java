@@ -138,13 +138,12 @@ public final class Trial {
                 startConsumers(1, Consumer.MAX_MESSAGES);
             }
             Optional<String> undelivered = awaitDrained();
-            long silence = firstRecord().longestSilenceMillis();
             stopConsumers();
             LOG.info(
-                    "trial: {} changes, {} redelivered, {} ms without an answer",
+                    "trial: {} changes, {} redelivered, the latest row after {} ms",
                     ledger.committedChanges(),
                     firstRecord().redelivered(),
-                    silence);
+                    firstRecord().latestRowMillis());
             return check(workload, oracle, from, undelivered);
         } finally {
             stopConsumers();
@@ -154,14 +153,12 @@ public final class Trial {
     private void warmUp(long changes) {
         if (busy) {
             awaitMore(changes);
-            records.values().forEach(ConsumerRecord::startWatch);
             startConsumers(BUSY_CONSUMERS, BUSY_MESSAGES);
             Awaitility.await("deliveries to the busy consumers")
                     .pollInterval(Duration.ofMillis(10))
                     .atMost(Drain.STANDSTILL)
                     .until(() -> firstRecord().deliveries().size() >= BUSY_DELIVERIES);
         } else {
-            records.values().forEach(ConsumerRecord::startWatch);
             startConsumers(rig.nodes().size(), Consumer.MAX_MESSAGES);
             awaitMore(changes);
         }
