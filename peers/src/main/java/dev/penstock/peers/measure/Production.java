@@ -165,9 +165,10 @@ public final class Production {
                         .toList());
         results.put(Figure.FAILOVER_RATE, rowsPerSecond);
         results.put(Figure.FAILOVER_USUAL, recovery.usual());
+        // The response that is lost with the leader has rows from before the kill.
         results.put(
                 Figure.FAILOVER_LONGEST,
-                delays(dueNanos, arrivals, killed, dueNanos.length).highest());
+                delays(dueNanos, arrivals, killed / 2, dueNanos.length).highest());
         if (recovery.seconds().isPresent()) {
             results.put(Figure.FAILOVER_END, recovery.seconds().getAsInt());
         } else {

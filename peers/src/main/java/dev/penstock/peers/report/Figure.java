@@ -30,7 +30,7 @@ public record Figure(String key, String title, Better better) {
 
     public static final Figure FAILOVER_RATE = context("failover.rate", "rows/s, which is half of the highest rate");
     public static final Figure FAILOVER_USUAL = context("failover.usual", "delay before the kill, median, ms");
-    public static final Figure FAILOVER_LONGEST = cost("failover.longest", "longest delay after it, ms");
+    public static final Figure FAILOVER_LONGEST = cost("failover.longest", "the latest row after it, ms");
     public static final Figure FAILOVER_END = cost("failover.end", "until the delay is within twice the usual one, s");
 
     /** Is no row. It is present if the compilers of a system were still busy when a measurement began. */
