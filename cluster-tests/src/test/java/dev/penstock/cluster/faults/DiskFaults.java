@@ -29,7 +29,7 @@ final class DiskFaults {
                 slow("slow-follower-disk", Limits.UNNOTICED, scene -> slowDown(scene, List.of(scene.follower()))),
                 slow("slow-disks", Limits.FAIL_OVER, scene -> slowDown(scene, scene.all())),
                 new Fault("full-leader-disk", Limits.FAIL_OVER, DiskFaults::fillLeader),
-                new Fault("full-disks", Limits.FAIL_OVER, DiskFaults::fillAllAndTrim)
+                new Fault("full-disks", Limits.FAIL_OVER.withoutChanges(), DiskFaults::fillAllAndTrim)
                         .after(scene -> scene.cluster().ballast().growTo(128L << 20)),
                 new Fault("no-space-on-leader", Limits.FAIL_OVER, DiskFaults::takeAllSpace),
                 new Fault("failing-leader-disk", Limits.FAIL_OVER, DiskFaults::failLeader));

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -30,12 +31,17 @@ class FaultMatrixClusterIT {
 
     private final MatrixOptions options = MatrixOptions.of(System.getProperties(), Seed.VALUE);
 
+    @BeforeAll
+    static void installClients() throws Exception {
+        Listener.install();
+    }
+
     /**
      * Snapshots are frequent and the Raft log is short, so that faults meet them.
      *
      * <p>Promise 1: Nothing committed is lost.
      *
-     * <p>Promise 9: Any one node may fail.
+     * <p>Promise 9: Any one node may fail, and no row is more than 3 to 5 seconds late.
      */
     @Test
     @InSandbox

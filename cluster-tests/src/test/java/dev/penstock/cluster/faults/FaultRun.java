@@ -2,7 +2,6 @@ package dev.penstock.cluster.faults;
 
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.StartAt;
-import dev.penstock.cluster.check.Delivery;
 import dev.penstock.cluster.faults.Finding.Kind;
 import dev.penstock.cluster.it.Trial;
 import dev.penstock.cluster.load.ConsumerRecord;
@@ -11,34 +10,38 @@ import dev.penstock.cluster.rig.ClusterRig;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.function.Predicate;
 
-/** One run of one fault: a {@link Trial} around its script, with probes and limits. Confined to one thread. */
+/** One run of one fault: a {@link Trial} around its script, with an {@link Audience} and limits. Confined to one thread. */
 final class FaultRun {
     /** They outlive the runs, so that a message that comes back after a later fault is noticed. */
     static final List<Trial.Group> GROUPS = List.of(new Trial.Group("plain", false), new Trial.Group("ordered", true));
 
-    private static final String PROBE_GROUP = "probe";
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(FaultRun.class);
 
     private final MachineCluster cluster;
     private final Nemesis.Turn turn;
-    private final Probes probes;
+    private final Audience audience;
     private final Scene scene;
-    private long startNanos;
-    private long endNanos;
+    private Map<Listener, Arrivals.Outcome> arrivals = Map.of();
     private long elections;
 
-    FaultRun(MachineCluster cluster, Nemesis.Turn turn) throws InterruptedException {
+    FaultRun(MachineCluster cluster, Audience audience, Nemesis.Turn turn) throws InterruptedException {
         this.cluster = cluster;
         this.turn = turn;
-        this.probes = new Probes(cluster.rig(), PROBE_GROUP);
-        this.scene = new Scene(cluster, probes, turn.seed());
+        this.audience = audience;
+        this.scene = new Scene(cluster, audience, turn.seed());
     }
 
     /** Call before the first run, and after one that may have left messages behind. */
     static void createGroups(MachineCluster cluster) {
+        cluster.client()
+                .webhooks()
+                .list()
+                .forEach(webhook -> cluster.client().webhooks().delete(webhook.name()));
         cluster.client().groups().forEach(group -> cluster.client().deleteGroup(group.name()));
         for (Trial.Group group : GROUPS) {
             GroupSpec spec = group(group.name());
@@ -60,10 +63,8 @@ final class FaultRun {
         String name = turn.fault().name();
         try {
             turn.fault().preparation().play(scene);
-            cluster.client().createGroup(group(PROBE_GROUP).inAnyOrder());
             Trial.Outcome outcome = new Trial(cluster.rig(), cluster.postgres(), (double) rowsPerSecond)
                     .observe(GROUPS, turn.seed(), this::strike);
-            cluster.client().deleteGroup(PROBE_GROUP);
             return judge(outcome);
         } catch (InterruptedException e) {
             throw e;
@@ -75,49 +76,45 @@ final class FaultRun {
     }
 
     private void strike() throws Exception {
-        try {
-            probes.start();
-            scene.castRoles();
-            long term = cluster.term();
-            startNanos = System.nanoTime();
-            turn.fault().script().play(scene);
-            scene.awaitContent();
-            endNanos = System.nanoTime();
-            elections = cluster.term() - term;
-        } finally {
-            probes.stop();
-        }
+        scene.castRoles();
+        audience.begin(turn.fault().limits().keepsLeader() ? scene.follower() : scene.leader());
+        long term = cluster.term();
+        turn.fault().script().play(scene);
+        scene.awaitContent();
+        elections = cluster.term() - term;
+        arrivals = audience.end();
     }
 
     private MatrixReport.Run judge(Trial.Outcome outcome) {
         outcome.violations().forEach(violation -> scene.report(new Finding(Kind.VIOLATION, violation)));
         Limits limits = turn.fault().limits();
-        Duration outage = probes.outage(startNanos, endNanos);
-        if (outage.compareTo(limits.outage()) > 0) {
-            unavailable("a consumer got nothing done for %s; the limit is %s"
-                    .formatted(MatrixReport.seconds(outage), MatrixReport.seconds(limits.outage())));
-        }
+        Kind kind = arrivals.values().stream().anyMatch(got -> got.missing() > 0) ? Kind.VIOLATION : Kind.AVAILABILITY;
+        LatestRows.findings(arrivals, _ -> limits.latestRow()).forEach(text -> scene.report(new Finding(kind, text)));
         if (elections > limits.elections()) {
             unavailable("the term rose by " + elections + "; the limit is " + limits.elections());
         }
         if (!limits.failsRequests()) {
             checkRequests(outcome.records());
         }
-        Duration pause = Gaps.longest(
-                startNanos,
-                endNanos,
-                outcome.records().stream()
-                        .flatMap(record -> record.deliveries().stream())
-                        .filter(delivery -> delivery.count() == 1)
-                        .mapToLong(Delivery::answeredNanos));
         MatrixReport.Figures figures = new MatrixReport.Figures(
-                outage, pause, elections, outcome.log().entries().size());
+                latestRow(Listener::isOurClient),
+                latestRow(listener -> !listener.isOurClient()),
+                elections,
+                outcome.log().entries().size());
         return MatrixReport.Run.finished(turn.fault().name(), figures, scene.findings(), load());
     }
 
+    private Duration latestRow(Predicate<Listener> selected) {
+        return Listener.ALL.stream()
+                .filter(selected)
+                .map(listener -> arrivals.get(listener).latestRow())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
     private void checkRequests(List<ConsumerRecord> records) {
-        List<ConsumerRecord.Failure> failures = Stream.concat(
-                        probes.failures().stream(), records.stream().flatMap(record -> record.failures().stream()))
+        List<ConsumerRecord.Failure> failures = records.stream()
+                .flatMap(record -> record.failures().stream())
                 .filter(failure -> !scene.isStruck(failure.url()))
                 .toList();
         if (!failures.isEmpty()) {

@@ -9,7 +9,7 @@ record Finding(Kind kind, String text) {
         VIOLATION,
         /** An alert or {@code penstock status} was wrong, missing or late. */
         STATUS,
-        /** An outage was too long, or there were elections or failed requests that the fault should not cause. */
+        /** A row was too late, or there were elections or failed requests that the fault should not cause. */
         AVAILABILITY
     }
 

@@ -58,16 +58,21 @@ final class MachineCluster implements AutoCloseable {
         this.sandbox = sandbox;
         this.network = Namespaces.create(sandbox, 3);
         this.postgres = network.startPostgres(sandbox);
-        List<String> lines = new ArrayList<>(List.of("insecure: true"));
+        List<String> lines = new ArrayList<>(
+                List.of("insecure: true", "webhooks:", "  allowed_networks: [" + network.network() + "]"));
         lines.addAll(extra);
         ClusterRig.Settings settings = new ClusterRig.Settings(
                 sandbox.directory(),
                 new GivenServer(postgres.url()),
                 NAMES,
                 List.of(),
-                Stream.concat(Arrays.stream(Tables.values()).map(Tables::table), Stream.of(Ballast.TABLE))
+                Stream.concat(
+                                Arrays.stream(Tables.values()).map(Tables::table),
+                                Stream.of(Ballast.TABLE, NumberedChanges.TABLE))
                         .toList(),
-                Stream.concat(Tables.createStatements().stream(), Stream.of(Ballast.CREATE_TABLE))
+                Stream.concat(
+                                Tables.createStatements().stream(),
+                                Stream.of(Ballast.CREATE_TABLE, NumberedChanges.CREATE_TABLE))
                         .toList(),
                 lines,
                 false);
@@ -190,6 +195,16 @@ final class MachineCluster implements AutoCloseable {
         } catch (IOException e) {
             return "";
         }
+    }
+
+    /** The machine is gone without closing its sockets, until the network is healed and its node is started. */
+    void vanish(Machine machine) throws IOException, InterruptedException {
+        network.unplug(machine.number());
+        machine.kill();
+    }
+
+    Sandbox sandbox() {
+        return sandbox;
     }
 
     Ballast ballast() {

@@ -13,8 +13,10 @@ import java.util.stream.Stream;
  * @param duration after which no further fault begins; empty for one round
  * @param names of the selected faults; empty for all
  * @param rate rows per second
+ * @param trials of each {@link NodeFailure}
  */
-record MatrixOptions(long seed, Optional<Duration> duration, List<String> names, OptionalLong rate, long gigabytes) {
+record MatrixOptions(
+        long seed, Optional<Duration> duration, List<String> names, OptionalLong rate, long gigabytes, long trials) {
     static final String NO_FAULT = "none";
     static final String LARGE_STATE = "large-state";
 
@@ -35,7 +37,8 @@ record MatrixOptions(long seed, Optional<Duration> duration, List<String> names,
                         .findFirst(),
                 names,
                 number(properties, "rate", 1),
-                number(properties, "gigabytes", 1).orElse(3));
+                number(properties, "gigabytes", 1).orElse(3),
+                number(properties, "trials", 1).orElse(1));
     }
 
     private static OptionalLong number(Properties properties, String name, long least) {

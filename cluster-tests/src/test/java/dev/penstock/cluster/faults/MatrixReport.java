@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
  */
 record MatrixReport(long seed, Duration duration, List<Fault> faults, List<Run> runs) {
     /**
-     * @param outage the longest time in which a probe got nothing done
-     * @param pause the longest time in which no consumer got a new change
+     * @param ourClients the latest row of our loops and streams
+     * @param others that of the webhook and the AWS SDK
      * @param changes how many were written and checked
      */
-    record Figures(Duration outage, Duration pause, long elections, long changes) {}
+    record Figures(Duration ourClients, Duration others, long elections, long changes) {}
 
     /**
      * @param figures empty if the run did not come to its end
@@ -44,8 +44,13 @@ record MatrixReport(long seed, Duration duration, List<Fault> faults, List<Run> 
 
         @Override
         public String toString() {
-            String measured = figures.map(it -> "outage %s, no new change for %s, %d elections, %d changes"
-                            .formatted(seconds(it.outage()), seconds(it.pause()), it.elections(), it.changes()))
+            String measured = figures.map(
+                            it -> "latest row %s with our clients and %s with the others, %d elections, %d changes"
+                                    .formatted(
+                                            seconds(it.ourClients()),
+                                            seconds(it.others()),
+                                            it.elections(),
+                                            it.changes()))
                     .orElse("aborted");
             return String.format(
                     Locale.ROOT, "%s: %s, %d findings, load average %.1f", fault, measured, findings.size(), load);
@@ -56,7 +61,6 @@ record MatrixReport(long seed, Duration duration, List<Fault> faults, List<Run> 
         return !runs.isEmpty() && findings().isEmpty();
     }
 
-    /** Those of each run, and those about the medians. */
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         for (int i = 0; i < runs.size(); i++) {
@@ -64,16 +68,6 @@ record MatrixReport(long seed, Duration duration, List<Fault> faults, List<Run> 
             String place =
                     String.format(Locale.ROOT, "run %d, %s, load average %.1f: ", i + 1, run.fault(), run.load());
             run.findings().forEach(finding -> findings.add(new Finding(finding.kind(), place + finding.text())));
-        }
-        for (Fault fault : faults) {
-            List<Duration> outages = sorted(List.of(fault), Figures::outage);
-            Limits limits = fault.limits();
-            if (limits.limitsMedian() && !outages.isEmpty() && median(outages).compareTo(limits.medianOutage()) > 0) {
-                findings.add(new Finding(
-                        Kind.AVAILABILITY,
-                        "%s: the median outage is %s; the limit is %s"
-                                .formatted(fault.name(), seconds(median(outages)), seconds(limits.medianOutage()))));
-            }
         }
         return findings;
     }
@@ -94,43 +88,35 @@ record MatrixReport(long seed, Duration duration, List<Fault> faults, List<Run> 
         return String.join("\n", lines) + "\n";
     }
 
-    /** The short table of docs/reference/guarantees.md. The faults that take the majority away come last. */
+    /** The faults during which no change can be stored come last. */
     List<String> tableOfKinds() {
         List<Fault> ordered = faults.stream()
-                .sorted(Comparator.comparing(fault -> fault.limits().losesMajority()))
+                .sorted(Comparator.comparing(fault -> fault.limits().stopsChanges()))
                 .toList();
         return table("Kind of fault", ordered, MatrixReport::rowOfKind);
     }
 
-    /**
-     * A fault whose median has a limit keeps a row of its own, which shows that median. Faults that take the majority away have rows of
-     * their own too, because their outage includes the time for which they last.
-     */
+    /** Faults that stop the changes have rows of their own, because their delays include the time for which they last. */
     private static String rowOfKind(Fault fault) {
-        if (fault.limits().limitsMedian()) {
-            return "`" + fault.name() + "`";
-        }
-        return fault.kind() + (fault.limits().losesMajority() ? ", without a majority" : "");
+        return fault.kind() + (fault.limits().stopsChanges() ? ", while no change can be stored" : "");
     }
 
     /** Faults with the same title share a row. */
     private List<String> table(String heading, List<Fault> ordered, Function<Fault, String> titleOf) {
         List<String> lines = new ArrayList<>(List.of(
-                "| " + heading + " | Runs | Median outage | Longest outage | Longest time without a new change |",
-                "| --- | ---: | ---: | ---: | ---: |"));
+                "| " + heading + " | Runs | Latest row of our loops and streams | Of a webhook and an AWS SDK |",
+                "| --- | ---: | ---: | ---: |"));
         Map<String, List<Fault>> rows =
                 ordered.stream().collect(Collectors.groupingBy(titleOf, LinkedHashMap::new, Collectors.toList()));
         rows.forEach((title, ofRow) -> {
-            List<Duration> outages = sorted(ofRow, Figures::outage);
-            if (!outages.isEmpty()) {
-                int last = outages.size() - 1;
-                lines.add("| %s | %d | %s | %s | %s |"
+            List<Duration> ours = sorted(ofRow, Figures::ourClients);
+            if (!ours.isEmpty()) {
+                lines.add("| %s | %d | %s | %s |"
                         .formatted(
                                 title,
-                                outages.size(),
-                                seconds(median(outages)),
-                                seconds(outages.get(last)),
-                                seconds(sorted(ofRow, Figures::pause).get(last))));
+                                ours.size(),
+                                seconds(ours.getLast()),
+                                seconds(sorted(ofRow, Figures::others).getLast())));
             }
         });
         return lines;
@@ -164,12 +150,6 @@ record MatrixReport(long seed, Duration duration, List<Fault> faults, List<Run> 
                 .map(figure)
                 .sorted()
                 .toList();
-    }
-
-    private static Duration median(List<Duration> sorted) {
-        return sorted.get((sorted.size() - 1) / 2)
-                .plus(sorted.get(sorted.size() / 2))
-                .dividedBy(2);
     }
 
     static String seconds(Duration duration) {

@@ -3,10 +3,12 @@ package dev.penstock.cluster.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.penstock.cluster.faults.Arrivals.Outcome;
 import dev.penstock.cluster.faults.MatrixReport.Figures;
 import dev.penstock.cluster.faults.MatrixReport.Run;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
@@ -17,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class MatrixTest {
     private static final List<Fault> FAULTS = Faults.named(List.of("killed-leader", "killed-follower"));
 
-    private static Run run(String fault, long outageMillis, Finding... findings) {
-        Figures figures = new Figures(Duration.ofMillis(outageMillis), Duration.ofMillis(2 * outageMillis), 1, 100);
+    private static Run run(String fault, long latestMillis, Finding... findings) {
+        Figures figures = new Figures(Duration.ofMillis(latestMillis), Duration.ofMillis(2 * latestMillis), 1, 100);
         return Run.finished(fault, figures, List.of(findings), 0.5);
     }
 
@@ -73,11 +75,36 @@ class MatrixTest {
     }
 
     @Test
-    void shouldCountAnOutageAtTheStartInTheMiddleAndAtTheEnd() {
-        assertThat(Gaps.longest(100, 200, LongStream.of(10, 170, 190))).hasNanos(70);
-        assertThat(Gaps.longest(100, 200, LongStream.of(190, 110))).hasNanos(80);
-        assertThat(Gaps.longest(100, 200, LongStream.of(110, 900))).hasNanos(90);
-        assertThat(Gaps.longest(100, 200, LongStream.empty())).hasNanos(100);
+    void shouldMeasureTheFirstArrivalOfEachRowAndAMissingRowUntilNow() {
+        Arrivals arrivals = new Arrivals();
+        arrivals.add(1, 1, 130);
+        arrivals.add(2, 1, 210);
+        arrivals.add(1, 2, 900);
+
+        assertThat(arrivals.of(Map.of(1L, 100L, 2L, 200L), 1_000)).isEqualTo(new Outcome(Duration.ofNanos(30), 0, 1));
+        assertThat(arrivals.of(Map.of(2L, 200L, 3L, 300L), 1_000)).isEqualTo(new Outcome(Duration.ofNanos(700), 1, 0));
+    }
+
+    @Test
+    void shouldHoldTheLatestRowOfEachConsumerAgainstItsBound() {
+        LatestRows rows = new LatestRows(List.of(
+                killedLeader(Listener.JAVA_LOOP, 3_100, 0, 0),
+                killedLeader(Listener.JAVA_LOOP, 900, 0, 2),
+                killedLeader(Listener.PYTHON_STREAM, 900, 4, 0),
+                killedLeader(Listener.BOTO3, 4_900, 0, 1)));
+
+        assertThat(rows.table()).contains("| Java, loop | 3.1 s |  |  |  |  | 3 s |");
+        assertThat(rows.findings())
+                .containsExactly(
+                        "trial 1, Leader killed: Java, loop got a row after 3.1 s; the limit is 3.0 s",
+                        "trial 2, Leader killed: Java, loop got 2 rows with a delivery count above 1",
+                        "trial 3, Leader killed: Python, stream lacks 4 rows");
+    }
+
+    private static LatestRows.Trial killedLeader(Listener listener, long millis, long missing, long redelivered) {
+        return new LatestRows.Trial(
+                NodeFailure.KILLED_LEADER,
+                Map.of(listener, new Outcome(Duration.ofMillis(millis), missing, redelivered)));
     }
 
     @Test
@@ -86,13 +113,13 @@ class MatrixTest {
 
         assertThat(report.passed()).isTrue();
         assertThat(report.text())
-                .contains("| `killed-leader` | 3 | 0.6 s | 3.0 s | 6.0 s |")
+                .contains("| `killed-leader` | 3 | 3.0 s | 6.0 s |")
                 .contains("killed-follower did not run")
                 .contains("PASSED with seed 7: 3 runs in 3 min, 300 changes; 0 violations");
     }
 
     @Test
-    void shouldSumUpEachKindApartFromAKilledLeaderAndFromFaultsWithoutAMajority() {
+    void shouldSumUpEachKindApartFromFaultsThatStopTheChanges() {
         List<Run> runs = List.of(
                 run("killed-cluster", 10_000),
                 run("paused-cluster", 12_000),
@@ -106,12 +133,11 @@ class MatrixTest {
         assertThat(new MatrixReport(7, Duration.ofMinutes(3), Faults.all(), runs).text())
                 .contains("""
 
-                        | Kind of fault | Runs | Median outage | Longest outage | Longest time without a new change |
-                        | --- | ---: | ---: | ---: | ---: |
-                        | `killed-leader` | 1 | 0.4 s | 0.4 s | 0.8 s |
-                        | Processes | 3 | 0.3 s | 1.7 s | 3.4 s |
-                        | Network | 1 | 0.7 s | 0.7 s | 1.4 s |
-                        | Processes, without a majority | 2 | 11.0 s | 12.0 s | 24.0 s |
+                        | Kind of fault | Runs | Latest row of our loops and streams | Of a webhook and an AWS SDK |
+                        | --- | ---: | ---: | ---: |
+                        | Processes | 4 | 1.7 s | 3.4 s |
+                        | Network | 1 | 0.7 s | 1.4 s |
+                        | Processes, while no change can be stored | 2 | 12.0 s | 24.0 s |
 
                         """);
     }
@@ -125,7 +151,6 @@ class MatrixTest {
                         .tableOfKinds().stream().skip(2))
                 .extracting(row -> row.substring(2, row.indexOf(" |")))
                 .containsExactly(
-                        "`killed-leader`",
                         "Processes",
                         "Network",
                         "Disks",
@@ -134,23 +159,20 @@ class MatrixTest {
                         "Hosts",
                         "Clocks",
                         "Changes of members",
-                        "Processes, without a majority",
-                        "Network, without a majority",
-                        "Disks, without a majority",
-                        "Power cuts, without a majority",
-                        "Hosts, without a majority",
-                        "Changes of members, without a majority");
+                        "Processes, while no change can be stored",
+                        "Network, while no change can be stored",
+                        "Disks, while no change can be stored",
+                        "Power cuts, while no change can be stored",
+                        "Hosts, while no change can be stored",
+                        "Changes of members, while no change can be stored");
     }
 
     @Test
-    void shouldFailForAFindingForASlowMedianAndWithoutARun() {
+    void shouldFailForAFindingAndWithoutARun() {
         Finding lost = new Finding(Finding.Kind.VIOLATION, "lost");
 
         assertThat(report(run("killed-follower", 100, lost)).text())
                 .contains("violation: run 1, killed-follower, load average 0.5: lost", "FAILED", "1 violations");
-        assertThat(report(run("killed-leader", 1_900), run("killed-leader", 2_300))
-                        .text())
-                .contains("the median outage is 2.1 s; the limit is 2.0 s", "FAILED");
         assertThat(report().passed()).isFalse();
     }
 

@@ -107,6 +107,7 @@ final class MemberFaults {
         List<Machine> members = new ArrayList<>(scene.others(scene.strike(old)));
         members.add(fresh);
         scene.cluster().configure(members);
+        scene.audience().moveTo(members.getFirst());
         fresh.startWith(List.of("PENSTOCK_NODE__JOIN=true"));
         scene.within(
                 Duration.ofSeconds(30),

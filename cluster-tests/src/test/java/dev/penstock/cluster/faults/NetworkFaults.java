@@ -14,10 +14,15 @@ final class NetworkFaults {
     /** The leader may stay or go, but it may not change again and again. */
     private static final Limits NO_SERIES_OF_ELECTIONS = Limits.FAIL_OVER;
 
+    /** A node that answers the small probes of clients and balancers looks alive to them. An AWS SDK waits for a minute. */
+    private static final Limits UNTIL_REQUESTS_TIME_OUT = Limits.FAIL_OVER.withLatestRow(Duration.ofMinutes(2));
+
     private NetworkFaults() {}
 
     static List<Fault> all() {
         return List.of(
+                new Fault("vanished-leader", Limits.FAIL_OVER, scene -> vanish(scene, scene.leader())),
+                new Fault("vanished-follower", Limits.UNNOTICED, scene -> vanish(scene, scene.follower())),
                 new Fault("partitioned-leader", Limits.FAIL_OVER, scene -> partition(scene, scene.leader())).times(2),
                 new Fault("partitioned-follower", Limits.UNNOTICED, scene -> partition(scene, scene.follower())),
                 new Fault("leader-receives-nothing", Limits.FAIL_OVER, scene -> dropArrivals(scene, scene.leader())),
@@ -31,13 +36,20 @@ final class NetworkFaults {
                 new Fault("delayed-follower", Limits.UNNOTICED, scene -> delay(scene, scene.follower())),
                 new Fault("reset-connections", NO_SERIES_OF_ELECTIONS, NetworkFaults::resetConnections),
                 new Fault("leader-without-postgres", Limits.FAIL_OVER, NetworkFaults::cutOffPostgres),
-                new Fault("leader-without-large-packets", Limits.FAIL_OVER, NetworkFaults::dropLargePackets));
+                new Fault("leader-without-large-packets", UNTIL_REQUESTS_TIME_OUT, NetworkFaults::dropLargePackets));
     }
 
     static void isolate(Scene scene, Machine victim) throws IOException, InterruptedException {
         for (Machine other : scene.others(victim)) {
             scene.network().separate(victim.number(), other.number());
         }
+    }
+
+    private static void vanish(Scene scene, Machine victim) throws Exception {
+        scene.cluster().vanish(scene.strike(victim));
+        scene.expect(alert("node_unreachable").about(victim).at(scene.others(victim)));
+        scene.network().heal();
+        victim.start();
     }
 
     private static void partition(Scene scene, Machine victim) throws Exception {
@@ -114,7 +126,6 @@ final class NetworkFaults {
 
     /** Heartbeats, votes and the queries about the slot still pass. */
     private static void dropLargePackets(Scene scene) throws Exception {
-        scene.probes().avoid(scene.leader());
         scene.network().dropLarge(scene.strike(scene.leader()).number());
         scene.awaitNewLeader(Duration.ofSeconds(20));
         scene.awaitChanges(scene.follower(), Duration.ofSeconds(5));

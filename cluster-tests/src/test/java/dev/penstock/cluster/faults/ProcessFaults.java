@@ -13,9 +13,8 @@ final class ProcessFaults {
     private ProcessFaults() {}
 
     static List<Fault> all() {
-        Limits atOnce = Limits.FAIL_OVER.withMedianOutage(Duration.ofSeconds(2));
         return List.of(
-                new Fault("killed-leader", atOnce, scene -> kill(scene, scene.leader())).times(3),
+                new Fault("killed-leader", Limits.FAIL_OVER, scene -> kill(scene, scene.leader())).times(3),
                 new Fault("killed-follower", Limits.UNNOTICED, scene -> kill(scene, scene.follower())),
                 new Fault("killed-followers", Limits.NO_MAJORITY, ProcessFaults::killFollowers),
                 new Fault("killed-cluster", Limits.NO_MAJORITY, ProcessFaults::killAll),
@@ -27,7 +26,7 @@ final class ProcessFaults {
                         Limits.FAIL_OVER,
                         scene -> pause(scene, scene.strikeHard(scene.leader()), LONG_PAUSE)),
                 new Fault("paused-cluster", Limits.NO_MAJORITY, ProcessFaults::pauseAll),
-                new Fault("killed-postgres", Limits.UNNOTICED, ProcessFaults::killPostgres));
+                new Fault("killed-postgres", Limits.UNNOTICED.withoutChanges(), ProcessFaults::killPostgres));
     }
 
     private static void kill(Scene scene, Machine victim) throws Exception {
@@ -65,7 +64,6 @@ final class ProcessFaults {
 
     /** The consumers of the trial keep their requests open at the paused node, which must not serve them stale data. */
     private static void pause(Scene scene, Machine victim, Duration longer) throws Exception {
-        scene.probes().avoid(victim);
         scene.strike(victim).process().signal("STOP");
         scene.expect(alert("node_unreachable").about(victim).at(scene.others(victim)));
         scene.hold(longer);

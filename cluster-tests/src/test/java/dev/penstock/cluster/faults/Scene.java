@@ -25,7 +25,7 @@ final class Scene {
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
     private final MachineCluster cluster;
-    private final Probes probes;
+    private final Audience audience;
     private final Random random;
     private final StatusCheck status;
     private final List<Finding> findings = new ArrayList<>();
@@ -33,9 +33,9 @@ final class Scene {
     private final Set<Machine> mayHalt = new HashSet<>();
     private final List<Machine> roles = new ArrayList<>();
 
-    Scene(MachineCluster cluster, Probes probes, long seed) throws InterruptedException {
+    Scene(MachineCluster cluster, Audience audience, long seed) throws InterruptedException {
         this.cluster = cluster;
-        this.probes = probes;
+        this.audience = audience;
         this.random = new Random(seed);
         this.status = new StatusCheck(cluster, random, this::report);
         castRoles();
@@ -78,8 +78,8 @@ final class Scene {
         return cluster.network();
     }
 
-    Probes probes() {
-        return probes;
+    Audience audience() {
+        return audience;
     }
 
     Random random() {

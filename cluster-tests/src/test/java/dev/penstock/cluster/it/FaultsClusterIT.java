@@ -33,7 +33,7 @@ class FaultsClusterIT {
     /**
      * Promise 1: Nothing committed is lost.
      *
-     * <p>Promise 9: Any one node may fail.
+     * <p>Promise 9: Any one node may fail, and no row is more than 3 to 5 seconds late.
      */
     @Test
     void shouldLoseNothingWhenTheLeaderIsKilled() throws Exception {
@@ -45,7 +45,7 @@ class FaultsClusterIT {
         });
     }
 
-    /** Promise 9: Any one node may fail. */
+    /** Promise 9: Any one node may fail, and no row is more than 3 to 5 seconds late. */
     @Test
     @Tag("slow")
     void shouldNotNoticeWhenAFollowerIsKilled() throws Exception {

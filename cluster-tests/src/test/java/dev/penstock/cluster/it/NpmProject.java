@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A project for Node.js that is copied below {@code target} and installed there. Thread-safe. */
-final class NpmProject {
+public final class NpmProject {
     /** Unmodified clients for SQS, and the public library for webhooks. */
     static final NpmProject SQS_CLIENTS = new NpmProject(Path.of("src/test/javascript"), Path.of("target/javascript"));
 
-    static final NpmProject TYPESCRIPT_CLIENT =
+    public static final NpmProject TYPESCRIPT_CLIENT =
             new NpmProject(Path.of("../client/typescript"), Path.of("target/typescript"), "npm", "run", "compile");
 
     static final NpmProject TYPESCRIPT_EXAMPLE =
@@ -58,7 +58,7 @@ final class NpmProject {
     }
 
     /** Why no JavaScript can run here, if so. */
-    static Optional<String> missing() {
+    public static Optional<String> missing() {
         List<String> missing = Stream.of("node", "npm")
                 .filter(program -> !isInstalled(program))
                 .toList();
@@ -85,7 +85,7 @@ final class NpmProject {
     }
 
     /** Installs what {@code package-lock.json} names, unless an earlier run did, and builds the project. */
-    synchronized void install() throws IOException, InterruptedException {
+    public synchronized void install() throws IOException, InterruptedException {
         if (installed) {
             return;
         }

@@ -36,7 +36,7 @@ class OneAddressClusterIT {
         programs.forEach(Application::close);
     }
 
-    /** Promise 9: Any one node may fail. */
+    /** Promise 9: Any one node may fail, and no row is more than 3 to 5 seconds late. */
     @Test
     void shouldKeepTheSdksRunningWhileEachNodeIsKilledInTurn(ProcessCluster cluster) throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));

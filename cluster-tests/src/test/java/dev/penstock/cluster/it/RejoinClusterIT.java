@@ -121,7 +121,7 @@ class RejoinClusterIT {
         return bytes;
     }
 
-    /** Promise 9: Any one node may fail. Its state differed from the others'; its log and its vote are whole. */
+    /** Promise 9: Any one node may fail, and no row is more than 3 to 5 seconds late. Its state differed from the others'; its log and its vote are whole. */
     @Test
     void shouldReplaceADamagedStateByThatOfAPeer() throws Exception {
         String follower = rig().followers().get(0);
@@ -150,7 +150,7 @@ class RejoinClusterIT {
         assertSameLogs();
     }
 
-    /** Promise 9: Any one node may fail. */
+    /** Promise 9: Any one node may fail, and no row is more than 3 to 5 seconds late. */
     @Test
     void shouldTakeAnEmptiedNodeBackOnAnIdleCluster() throws Exception {
         Rows.insert(cluster, 1_000);

@@ -14,8 +14,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(SandboxExtension.class)
 public @interface InSandbox {
-    /** The programs that the test needs. By default these are all that networks and disks use. */
+    /** The programs that the test needs. By default these are all that networks, disks and consumers use. */
     String[] programs() default {
-        "ip", "ss", "nft", "tc", "perl", "mkfs.ext4", "mountpoint", "fsfreeze", "fstrim", "fallocate"
+        "ip",
+        "ss",
+        "nft",
+        "tc",
+        "perl",
+        "mkfs.ext4",
+        "mountpoint",
+        "fsfreeze",
+        "fstrim",
+        "fallocate",
+        "node",
+        "python3",
+        "haproxy"
     };
 }

@@ -128,6 +128,20 @@ public final class Namespaces {
         dropOnArrival(List.of(), "ip saddr " + address(number) + " tcp dport " + port);
     }
 
+    /** What the namespace sends from this port to the bridge vanishes. */
+    public void dropResponses(int number, int port) throws IOException, InterruptedException {
+        dropOnArrival(List.of(), "ip saddr " + address(number) + " tcp sport " + port);
+    }
+
+    /** All its packets vanish at the same moment. It still answers ARP, because the router of a cloud reports no lost machine. */
+    public void unplug(int number) throws IOException, InterruptedException {
+        List<String> place = inside(number, List.of());
+        String table = "table inet fault" + faults.size();
+        String chain = "chain %1$ss { type filter hook %1$s priority 0; policy drop; }; ";
+        nft(place, "add " + table + " { " + chain.formatted("input") + chain.formatted("output") + "}");
+        faults.add(() -> nft(place, "delete " + table));
+    }
+
     /** The namespace neither gets nor sends packets above 1,000 bytes, as behind a tunnel whose MTU is too small and unknown. */
     public void dropLarge(int number) throws IOException, InterruptedException {
         dropOnArrival(inside(number, List.of()), "iif eth0 meta length > 1000");
