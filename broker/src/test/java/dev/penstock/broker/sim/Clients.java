@@ -245,7 +245,7 @@ final class Clients {
         check(place);
         history.group(place.group())
                 .filter(group -> group.generation() == place.generation())
-                .ifPresent(group -> group.checkDone(opened.lease()));
+                .ifPresent(group -> group.deaths.checkDone(opened.lease()));
     }
 
     /** Granted after it was settled, in the order of the log. */
@@ -253,7 +253,7 @@ final class Clients {
         Long grantedAt = delivered.get(place);
         Long ackedAt = acked.get(place);
         long putBackAt = history.group(place.group())
-                .map(group -> group.putBackAt(place.offset()))
+                .map(group -> group.deaths.putBackAt(place.offset()))
                 .orElse(-1L);
         if (grantedAt != null && ackedAt != null && grantedAt > ackedAt && ackedAt > putBackAt) {
             throw new AssertionError(place + " was delivered by the entry at " + grantedAt
@@ -265,7 +265,7 @@ final class Clients {
     void checkAcks() {
         acked.forEach((place, index) -> history.group(place.group())
                 .filter(group -> group.generation() == place.generation())
-                .filter(group -> index > group.putBackAt(place.offset()))
+                .filter(group -> index > group.deaths.putBackAt(place.offset()))
                 .ifPresent(group -> {
                     if (!group.isGone(place.offset())) {
                         throw new AssertionError(place + " was acked OK at " + index + ", but is not settled");

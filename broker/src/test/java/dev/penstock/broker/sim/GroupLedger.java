@@ -3,7 +3,6 @@ package dev.penstock.broker.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.ItemResult;
 import dev.penstock.storage.machine.MachineView;
@@ -38,6 +37,7 @@ final class GroupLedger {
     private final StreamLedger stream;
     final int id;
     final String name;
+    final DeathLedger deaths;
     private GroupConfig config;
     private FilterModel filter;
     private boolean paused;
@@ -70,6 +70,7 @@ final class GroupLedger {
         this.config = config;
         this.filter = FilterModel.of(name, config);
         this.order = new OrderLedger(name);
+        this.deaths = new DeathLedger(world, stream, this, deadLetters);
         this.losses = new LossLedger(world, stream, this);
         this.holders = new HolderLedger(world, this, losses);
         this.delays = new Delays(isOrdered() || !filter.isOfQueue(), config.delayMillis());
@@ -79,6 +80,14 @@ final class GroupLedger {
 
     long generation() {
         return generation;
+    }
+
+    GroupConfig config() {
+        return config;
+    }
+
+    Map<Long, MessageFate> messages() {
+        return messages;
     }
 
     /** What lies below it was trimmed, from the log or by the queue's own retention. */
@@ -205,7 +214,7 @@ final class GroupLedger {
         return LongStream.of(offsets).boxed().collect(Collectors.toSet());
     }
 
-    private SeenEvent eventAt(long offset) {
+    SeenEvent eventAt(long offset) {
         return event(RedrivenOffset.isRedriven(offset) ? deadLetters.offsetOf(offset) : offset);
     }
 
@@ -303,74 +312,6 @@ final class GroupLedger {
         return config.queue().isPresent() && message.deliveries > 0 && offset >= stream.earliest();
     }
 
-    /** What died since the entry before: no more than once, after its last delivery failed, and with its own event. */
-    void buried(MachineView view, Moment moment) {
-        if (config.maxDeliveries() == 0 && config.queue().isEmpty()) {
-            return;
-        }
-        deadLetters.newlyKept(view, id, moment.index()).forEach((offset, deadLetter) -> {
-            MessageFate message = messages.get(offset);
-            if (message == null || message.isGone()) {
-                throw new AssertionError(at(offset) + " is a dead letter, but it was "
-                        + (message == null ? "never granted" : message.settled ? "settled" : "lost"));
-            }
-            if (!message.free && !message.exhausted) {
-                requireEnded(message, offset, "is dead", moment.stampedNanos());
-            }
-            if (!isTooOld(offset, moment) || message.deliveries == 0) {
-                assertThat(message.deliveries)
-                        .as("deliveries of the dead %s", at(offset))
-                        .isPositive()
-                        .isEqualTo(config.maxDeliveries());
-            }
-            String line = LetterLedger.line(view, deadLetter);
-            if (!line.equals(stream.line(deadLetter.offset()))) {
-                throw new AssertionError("the dead letter of " + at(offset) + " has the event " + line);
-            }
-            message.settled = true;
-            world.totals.deaths++;
-        });
-    }
-
-    void putBack(DeadLetterCommand.Redrive redrive, Reply.DeadLettersChanged reply, long index) {
-        List<Long> offsets = deadLetters.putBack(redrive.deadLetters(), index);
-        assertThat(reply.count()).as("dead letters put back").isEqualTo(offsets.size());
-        for (long offset : offsets) {
-            messages.put(offset, MessageFate.putBack(eventAt(offset)));
-        }
-        world.totals.putBack += offsets.size();
-    }
-
-    /** It is settled, perhaps by its death. */
-    void doneLate(LeaseRef lease) {
-        deadLetters.doneLate(lease);
-    }
-
-    /** By late acks alone, and only where the receipts are good for that. */
-    void dropped(DeadLetterCommand.DropDeadLetters drop) {
-        for (long deadLetter : drop.deadLetters()) {
-            if (!deadLetters.isDoneLate(deadLetter) || isOrdered()) {
-                throw new AssertionError(
-                        "dead letter " + deadLetter + " of group " + name + " is dropped, but nobody did it");
-            }
-            deadLetters.dropped(deadLetter);
-            world.totals.doneLate++;
-        }
-    }
-
-    /** A client was told that it is done: nobody is to do it once more. */
-    void checkDone(LeaseRef lease) {
-        List<Long> kept = deadLetters.keptOf(lease);
-        if (!kept.isEmpty()) {
-            throw new AssertionError(at(lease.offset()) + " was acked OK, but is still a dead letter: " + kept);
-        }
-    }
-
-    /** Index of the entry by which the message was put back last, or -1. */
-    long putBackAt(long offset) {
-        return deadLetters.putBackAt(offset);
-    }
-
     /** Once all of an entry is known. */
     void counted(MachineView view) {
         losses.checkTrimmed(messages, config.hold());
@@ -388,7 +329,7 @@ final class GroupLedger {
         }
     }
 
-    private void requireEnded(MessageFate message, long offset, String what, long nowNanos) {
+    void requireEnded(MessageFate message, long offset, String what, long nowNanos) {
         if (nowNanos + STAMP_NANOS < message.exclusiveUntilNanos) {
             throw new AssertionError(at(offset) + " " + what + " " + (message.exclusiveUntilNanos - nowNanos) / 1000
                     + " us before the " + (message.delayed ? "delay of it" : "lease on it") + " ends");
@@ -406,7 +347,7 @@ final class GroupLedger {
                 boolean gone = command instanceof Command.Ack && reply.gone()[i];
                 if (gone && message != null && diedMeanwhile(message, refs.get(i))) {
                     assertThat(result).as("an ack by an authentic receipt").isEqualTo(ItemResult.OK);
-                    doneLate(refs.get(i));
+                    deaths.doneLate(refs.get(i));
                 } else {
                     holders.settled(command, message, refs.get(i), result, moment);
                 }

@@ -147,7 +147,7 @@ final class History {
             one(envelope.commands().get(i), applied.replies().get(i), moment);
         }
         try (MachineView view = machine.openView()) {
-            groups.values().forEach(group -> group.buried(view, moment));
+            groups.values().forEach(group -> group.deaths.buried(view, moment));
             groups.values().forEach(group -> group.counted(view));
         }
         if (applied.replies().stream().anyMatch(History::endedSomething)) {
@@ -185,10 +185,10 @@ final class History {
             world.totals.changes++;
         } else if (command instanceof DeadLetterCommand.Redrive redrive
                 && reply instanceof Reply.DeadLettersChanged changed) {
-            known(redrive.groupId()).putBack(redrive, changed, moment.index());
+            known(redrive.groupId()).deaths.putBack(redrive, changed, moment.index());
         } else if (command instanceof DeadLetterCommand.DropDeadLetters drop
                 && reply instanceof Reply.DeadLettersChanged) {
-            known(drop.groupId()).dropped(drop);
+            known(drop.groupId()).deaths.dropped(drop);
         } else if (command instanceof RetentionCommand.TrimQueue trim && reply instanceof Reply.Done) {
             known(trim.groupId()).retired(trim.to(), moment);
         } else if (command instanceof Command.Grant grant) {

@@ -80,7 +80,7 @@ final class HolderLedger {
         if (!group.isOrdered() || message.isGone() || message.isHeldBy(lease, moment.clockMillis())) {
             assertThat(result).as("an ack by an authentic receipt").isEqualTo(ItemResult.OK);
             if (message.settled) {
-                group.doneLate(lease);
+                group.deaths.doneLate(lease);
             }
             message.settled = true;
         } else if (result == ItemResult.OK && lease.offset() < group.earliest()) {
