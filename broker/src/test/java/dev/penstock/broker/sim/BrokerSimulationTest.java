@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * threads can have. What comes out depends on the seed and on nothing else: bounds are counts of steps and seeds. A failing
  * seed is printed with the options that repeat it, and with the last steps before it failed. Groups are of all kinds: without
  * and in order, by rows and by columns, of changes and of rows, queues with delays and repetitions, with dead letters, under
- * retention, while tables are read into the stream.
+ * retention, while tables are read into the stream. In some worlds {@link AttemptJudge} checks that a lost response costs nothing.
  *
  * <p>{@code -Dpenstock.seeds=500} makes a long run of some 17 million steps. {@code -Dpenstock.sim.steps=N} sets the number of rough steps
  * for each seed, and {@code -Dpenstock.sim.sabotage=NAME} builds a fault in.
@@ -102,7 +102,7 @@ class BrokerSimulationTest {
     }
 
     private static LongStream fixedSeeds() {
-        // The seeds from 94 to 99 are busy worlds.
+        // In the worlds from 44 to 49, and from 94 to 99, consumers repeat their receives.
         LongStream all = LongStream.concat(LongStream.range(0, 86), LongStream.range(94, 100));
         return LongStream.concat(LongStream.of(RICHEST_SEEDS), all).distinct();
     }
@@ -128,6 +128,13 @@ class BrokerSimulationTest {
         softly.assertThat(totals.partialOverlaps).as("partial overlaps refused").isGreaterThan(4);
         softly.assertThat(totals.holes).as("holes refused").isGreaterThan(100);
         softly.assertThat(totals.repeated).as("receives repeated").isGreaterThan(35);
+        softly.assertThat(totals.handledAfterRepetition)
+                .as("handled after a repetition")
+                .isGreaterThan(40);
+        softly.assertThat(totals.abandonedWaits).as("repeated while waiting").isGreaterThan(50);
+        softly.assertThat(totals.doubledReceives).as("receives doubled").isGreaterThan(20);
+        softly.assertThat(totals.lateOriginals).as("late originals").isGreaterThan(15);
+        softly.assertThat(totals.rejected).as("failed filters").isGreaterThan(3);
         softly.assertThat(totals.leasesEnded).as("leases that ended").isGreaterThan(2_000);
         softly.assertThat(totals.samplesWithRanges).as("samples with ranges").isGreaterThan(27);
         softly.assertThat(totals.leasesExtended).as("leases extended").isGreaterThan(170);

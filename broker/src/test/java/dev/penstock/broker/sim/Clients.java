@@ -1,9 +1,14 @@
 package dev.penstock.broker.sim;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
+import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Mode;
@@ -11,6 +16,7 @@ import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,21 +73,24 @@ final class Clients {
             new Group("by-customer", EARLIEST, byCustomer(Mode.CHANGES, 0)),
             new Group("by-customer-mortal", EARLIEST, byCustomer(Mode.CHANGES, 2)),
             new Group("by-customer-rows", EARLIEST, byCustomer(Mode.ROWS, 0)),
-            new Group("holder", EARLIEST, holding()),
+            new Group("holder", EARLIEST, holding(config(Ordering.NONE, Mode.CHANGES, 0, List.of("t.t0"), NONE))),
             JOBS,
             new Group("lane", EARLIEST, queue(Ordering.KEY, 3, 400)));
 
     /** With a consumer of its own, which is faster than the source. */
     static final Group FOLLOWED = group("followed", List.of("t.t0", "t.t1"), NONE);
 
-    /** Of the consumers that all receive alike. */
-    static final Group BUSY = group("busy", NONE, NONE);
-
-    /** Theirs alone. */
-    static final long BUSY_VISIBILITY_MILLIS = 9_000;
+    /** Those of the {@link RepeatingConsumer}s. They hold the log, because a trimmed message reaches no handler. */
+    static final List<Group> OF_REPEATING = List.of(
+            ofRepeating("again-failing", Ordering.NONE, FilterModel.FAILING, 0),
+            ofRepeating("again-keyed", Ordering.KEY, "", 0),
+            ofRepeating("again-keyed-failing", Ordering.KEY, FilterModel.FAILING, 12),
+            ofRepeating("again-limited", Ordering.NONE, "", 5));
 
     /** So many of them there are with each seed. */
     private static final int CAST = 7;
+
+    private static final int CAST_BESIDE_REPEATING = 1;
 
     final List<Group> groups;
 
@@ -125,11 +134,20 @@ final class Clients {
                 new TreeMap<>(Map.of("t.t0", List.of("c"), "t.t1", List.of("c"))));
     }
 
-    private static GroupConfig holding() {
-        return new GroupChange.Builder()
-                .hold(true)
-                .build()
-                .applyTo(config(Ordering.NONE, Mode.CHANGES, 0, List.of("t.t0"), NONE));
+    private static GroupConfig holding(GroupConfig config) {
+        return new GroupChange.Builder().hold(true).build().applyTo(config);
+    }
+
+    private static Group ofRepeating(String name, Ordering ordering, String where, int maxInFlight) {
+        GroupConfig rows = config(ordering, Mode.CHANGES, 0, List.of("t.*"), List.of("insert", "update"));
+        SettingValues limit = SettingValues.read(
+                GroupSettings.ALL, new ObjectMapper().valueToTree(Map.of("max_in_flight", maxInFlight)));
+        TaggedFields settings =
+                new SettingCodec(() -> Feature.LATEST_LEVEL, Optional.empty()).change(limit, name, TaggedFields.NONE);
+        return new Group(
+                name,
+                EARLIEST,
+                holding(where(where, rows)).withSettings(maxInFlight > 0 ? settings : TaggedFields.NONE));
     }
 
     private static GroupConfig queue(Ordering ordering, int maxDeliveries, long delayMillis) {
@@ -142,7 +160,7 @@ final class Clients {
 
     private static List<Group> cast(World world) {
         List<Group> cast = new ArrayList<>(ALL);
-        while (cast.size() > CAST) {
+        while (cast.size() > (world.repeating ? CAST_BESIDE_REPEATING : CAST)) {
             cast.remove(world.below(cast.size()));
         }
         return List.copyOf(cast);

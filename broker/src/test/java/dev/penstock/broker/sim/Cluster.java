@@ -51,6 +51,13 @@ final class Cluster {
         return nodes.get(id).process;
     }
 
+    /** Returns the process that one of the nodes takes for the leader, which may have been deposed. */
+    @Nullable
+    NodeProcess leaderOfSomebody() {
+        int leader = world.oneOf(nodes).peer.leader;
+        return leader == RaftPeer.NOBODY ? null : process(leader);
+    }
+
     /** One node from its first start on. */
     private final class SimulatedNode implements FakeRaft.Host {
         private final RaftPeer peer;
@@ -294,6 +301,12 @@ final class Cluster {
             }
         }
         return Optional.empty();
+    }
+
+    /** Says how many attempts are still stored, if any are. */
+    Optional<String> openAttempts() {
+        int rows = AttemptRows.of(nodes.get(0).running().store()).size();
+        return rows == 0 ? Optional.empty() : Optional.of(rows + " attempts are still stored");
     }
 
     void checkReplicas() {

@@ -107,16 +107,10 @@ final class Consumer {
     }
 
     private void take(Call<?> answered) {
-        if (!answered.response.isCompletedExceptionally()) {
+        Refused refused = Refusals.of(answered.response).orElse(null);
+        if (refused == null) {
             answered.answered();
             return;
-        }
-        Throwable failure = answered.response.handle((ignored, why) -> why).join();
-        Throwable cause = failure instanceof java.util.concurrent.CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
-        if (!(cause instanceof Refused refused)) {
-            throw new AssertionError("expected every failure to be a refusal, but got " + cause, cause);
         }
         switch (refused.code()) {
             case NO_LEADER -> node = world.below(FakeRaft.MEMBERS);
@@ -141,10 +135,6 @@ final class Consumer {
     }
 
     private void begin() {
-        if (Clients.BUSY.equals(followed)) {
-            work();
-            return;
-        }
         if (followed != null) {
             follow(followed);
             return;
@@ -299,26 +289,6 @@ final class Consumer {
                     send(process, group, received, visibilityMillis);
                 },
                 36_000);
-    }
-
-    /** Like a consumer of SQS. Seeks keep up the backlog. */
-    private void work() {
-        if (!held.isEmpty()) {
-            ack(held.size());
-        } else if (world.mishap(40)) {
-            call(
-                    groups -> groups.seek(group().name(), new StartPosition.Earliest(), false),
-                    (process, sought) -> {},
-                    5_000);
-        } else {
-            long visibilityMillis = Clients.BUSY_VISIBILITY_MILLIS;
-            ReceiveRequest request =
-                    new ReceiveRequest(group().name(), 1, 0, OptionalLong.of(visibilityMillis), 1 << 20);
-            call(
-                    groups -> groups.receive(request),
-                    (process, received) -> send(process, group(), received, visibilityMillis),
-                    6_000);
-        }
     }
 
     /** Some can be repeated. */

@@ -15,6 +15,7 @@ final class DeathLedger {
     private final StreamLedger stream;
     private final GroupLedger group;
     private final LetterLedger deadLetters;
+    private boolean hasRejected;
 
     DeathLedger(World world, StreamLedger stream, GroupLedger group, LetterLedger deadLetters) {
         this.world = world;
@@ -25,7 +26,7 @@ final class DeathLedger {
 
     /** What died since the entry before: no more than once, after its last delivery failed, and with its own event. */
     void buried(MachineView view, Moment moment) {
-        if (group.config().maxDeliveries() == 0 && group.config().queue().isEmpty()) {
+        if (group.config().maxDeliveries() == 0 && group.config().queue().isEmpty() && !hasRejected) {
             return;
         }
         deadLetters.newlyKept(view, group.id, moment.index()).forEach((offset, deadLetter) -> {
@@ -37,7 +38,7 @@ final class DeathLedger {
             if (!message.free && !message.exhausted) {
                 group.requireEnded(message, offset, "is dead", moment.stampedNanos());
             }
-            if (!group.isTooOld(offset, moment) || message.deliveries == 0) {
+            if (!group.filter().fails(message.event) && (!group.isTooOld(offset, moment) || message.deliveries == 0)) {
                 assertThat(message.deliveries)
                         .as("deliveries of the dead %s", group.at(offset))
                         .isPositive()
@@ -50,6 +51,23 @@ final class DeathLedger {
             message.settled = true;
             world.totals.deaths++;
         });
+    }
+
+    /** Only a message on which the filter fails dies before its last delivery. */
+    void rejected(DeadLetterCommand.Reject reject, Reply.LeasesChanged reply) {
+        for (int i = 0; i < reject.leases().size(); i++) {
+            long offset = reject.leases().get(i).offset();
+            MessageFate message = group.messages().get(offset);
+            if (message == null || !group.filter().fails(message.event)) {
+                throw new AssertionError(group.at(offset) + " is rejected, but the filter does not fail on it");
+            }
+            if (reply.results()[i] == Reply.ItemResult.OK) {
+                message.exhausted = true;
+                message.givenBack();
+                hasRejected = true;
+                world.totals.rejected++;
+            }
+        }
     }
 
     void putBack(DeadLetterCommand.Redrive redrive, Reply.DeadLettersChanged reply, long index) {

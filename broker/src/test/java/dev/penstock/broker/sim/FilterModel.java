@@ -10,11 +10,16 @@ import java.util.regex.Pattern;
  * and truncates of these tables; a logical message reaches a group only if it has no tables filter or names the action; one
  * to a queue only if it names the action. In mode rows there is no deletion and no truncate. A queue gets what is sent to it.
  *
- * @param where an expression of the form of {@link #WHERE}, or empty: what has no such value does not match
+ * @param where an expression of the form of {@link #WHERE}, {@link #FAILING} or empty: what has no such value does not match
  * @param queue its name, or empty
  */
 record FilterModel(
         List<String> tables, List<String> actions, String where, boolean rows, String queue, boolean ordered) {
+
+    /** It selects all rows, but divides by zero for one of them. */
+    static final String FAILING = "100 / (record.id - 2) < 1000";
+
+    private static final int FAILING_ID = 2;
 
     private static final Pattern WHERE = Pattern.compile("record\\.id > (\\d+)");
     private static final Pattern ID = Pattern.compile("\\{\"id\":(\\d+)}");
@@ -47,7 +52,13 @@ record FilterModel(
         if (rows && (action.equals("delete") || action.equals("truncate"))) {
             return false;
         }
-        return isOfTables(event) && (where.isEmpty() || number(ID, event.key()) > number(WHERE, where));
+        return isOfTables(event)
+                && (where.isEmpty() || where.equals(FAILING) || number(ID, event.key()) > number(WHERE, where));
+    }
+
+    /** Such an event {@linkplain #matches matches}, so that it can become a dead letter. */
+    boolean fails(SeenEvent event) {
+        return where.equals(FAILING) && number(ID, event.key()) == FAILING_ID;
     }
 
     /** -1 if there is none. */

@@ -86,6 +86,10 @@ final class GroupLedger {
         return config;
     }
 
+    FilterModel filter() {
+        return filter;
+    }
+
     Map<Long, MessageFate> messages() {
         return messages;
     }
@@ -205,7 +209,10 @@ final class GroupLedger {
     void repeated(Reply.Granted again, long visibilityMillis, Moment moment) {
         for (int i = 0; i < again.offsets().length; i++) {
             LeaseRef lease = new LeaseRef(again.offsets()[i], again.leaseIndex(), again.firstOrdinal() + i);
-            holders.repeated(messages.get(lease.offset()), lease, again.deliveries()[i], visibilityMillis, moment);
+            // The attempt no longer leases a message without deliveries.
+            if (again.deliveries()[i] > 0) {
+                holders.repeated(messages.get(lease.offset()), lease, again.deliveries()[i], visibilityMillis, moment);
+            }
         }
         world.totals.repeated++;
     }

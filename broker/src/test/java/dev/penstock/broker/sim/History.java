@@ -47,7 +47,7 @@ final class History {
     private final StreamLedger stream;
     private final List<long[]> marks = new ArrayList<>();
     private final Map<Integer, GroupLedger> groups = new LinkedHashMap<>();
-    /** The terms in which a grant was planned. Outside of the busy group each receive has a visibility of its own. */
+    /** The terms in which a grant was planned. Each receive of a {@link Consumer} has a visibility of its own. */
     private final Map<Plan, Set<Long>> plannedTerms = new HashMap<>();
 
     private record Plan(long visibilityMillis, long generation, long readPosition) {
@@ -88,6 +88,10 @@ final class History {
 
     Optional<GroupLedger> group(int id) {
         return Optional.ofNullable(groups.get(id));
+    }
+
+    Optional<GroupLedger> group(String name) {
+        return groups.values().stream().filter(group -> group.name.equals(name)).findAny();
     }
 
     // ---- what happens ----
@@ -265,6 +269,8 @@ final class History {
             known(nack.groupId()).settled(nack, nack.leases(), nack.generation(), settled, moment);
         } else if (command instanceof Command.Extend extend) {
             known(extend.groupId()).settled(extend, extend.leases(), extend.generation(), settled, moment);
+        } else if (command instanceof DeadLetterCommand.Reject reject) {
+            known(reject.groupId()).deaths.rejected(reject, settled);
         } else if (command instanceof Command.ReleaseGrant grant) {
             Command.Release release = grant.release();
             known(release.groupId()).settled(release, release.leases(), release.generation(), settled, moment);

@@ -96,6 +96,9 @@ final class HolderLedger {
             if (!message.isNewest(lease) || message.free || !released.add(lease)) {
                 throw new AssertionError(group.at(lease.offset()) + " is released by a lease that does not run");
             }
+            if (message.handled) {
+                throw new AssertionError(group.at(lease.offset()) + " is released, but a handler holds it");
+            }
             if (message.repeated) {
                 throw new AssertionError(group.at(lease.offset()) + " is released, but its receive was repeated");
             }

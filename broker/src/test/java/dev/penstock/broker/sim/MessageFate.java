@@ -21,6 +21,9 @@ final class MessageFate {
     /** Handed out anew by the same lease: an answer that nobody took may not be the only one. */
     boolean repeated;
 
+    /** The handler of a {@link RepeatingConsumer} has got it by its newest lease. */
+    boolean handled;
+
     /** In true time. */
     long exclusiveUntilNanos;
     /** In log time. */
@@ -58,12 +61,22 @@ final class MessageFate {
         delayed = false;
         leased = isLeased;
         repeated = false;
+        handled = false;
         leaseIndex = lease.leaseIndex();
         leaseOrdinal = lease.leaseOrdinal();
     }
 
     void givenBack() {
         leased = false;
+    }
+
+    /** Whether its newest lease has neither been given back nor been settled. */
+    boolean isLeased() {
+        return leased && !isGone();
+    }
+
+    LeaseRef lease(long offset) {
+        return new LeaseRef(offset, leaseIndex, leaseOrdinal);
     }
 
     boolean isNewest(LeaseRef lease) {

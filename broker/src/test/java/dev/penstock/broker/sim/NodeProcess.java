@@ -16,6 +16,7 @@ import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.table.AttemptTable.OpenAttempt;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -122,6 +123,10 @@ final class NodeProcess {
                 source,
                 this::nanoTime);
         this.missesOne = world.sabotage == Sabotage.REPLAY_MISSES_ONE && machine.appliedIndex() > 0;
+    }
+
+    int id() {
+        return peer.id;
     }
 
     long nanoTime() {
@@ -276,9 +281,17 @@ final class NodeProcess {
             machine.advancePast(entry.term(), next);
             history.applied(entry, null, machine);
         } else {
+            List<OpenAttempt> kept = world.sabotage == Sabotage.KEEP_ATTEMPTS ? AttemptRows.of(store) : List.of();
+            boolean isFirst = next > history.length();
             ApplyResult applied = machine.apply(
                     entry.term(), next, SabotagedEntry.of(world.sabotage, machine, entry.term(), content));
             history.applied(entry, applied, machine);
+            if (!kept.isEmpty()) {
+                AttemptRows.keep(store, kept);
+            }
+            if (isFirst) {
+                AttemptRows.check(store, machine);
+            }
             respond(entry, applied);
         }
         if (world.oneIn(300)) {

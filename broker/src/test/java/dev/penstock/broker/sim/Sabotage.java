@@ -52,6 +52,16 @@ enum Sabotage {
     /** A release counts as a delivery. */
     COUNT_RELEASES("[deliveries of", 2),
 
+    // ---- repeated receives ----
+    /** The machine does not remember which attempt has got a grant. */
+    FORGET_ATTEMPTS("has a lease that no handler has seen", 44),
+    /** A request that comes after its repetition is served. */
+    ACCEPT_LATE_ORIGINALS("has a lease that no handler has seen", 48),
+    /** The response to an original that nobody takes is released, although a repetition has got its messages. */
+    RELEASE_WHAT_IS_REPEATED(" is released, but ", 44),
+    /** The row of an attempt stays when its leases are gone. */
+    KEEP_ATTEMPTS("is stored, but has no lease in flight"),
+
     // ---- dead letters ----
     /** The machine lets no message die. */
     IMMORTAL("is granted, but it is dying", 4),

@@ -28,6 +28,8 @@ final class SabotagedEntry {
             case NO_COMPARE,
                     STORE_OVERLAPS,
                     COUNT_RELEASES,
+                    FORGET_ATTEMPTS,
+                    RELEASE_WHAT_IS_REPEATED,
                     CUT_EXTENDS,
                     STAMP_AHEAD,
                     APPLY_ANY_TERM,
@@ -60,6 +62,12 @@ final class SabotagedEntry {
     }
 
     private static Command rewritten(Sabotage sabotage, Machine machine, Command command) {
+        if (sabotage == Sabotage.FORGET_ATTEMPTS && command instanceof Command.GrantAttempt attempt) {
+            return attempt.grant();
+        }
+        if (sabotage == Sabotage.RELEASE_WHAT_IS_REPEATED && command instanceof Command.ReleaseGrant grant) {
+            return grant.release();
+        }
         return SabotagedRules.plainOf(command, plain -> rewrittenPlain(sabotage, machine, plain));
     }
 

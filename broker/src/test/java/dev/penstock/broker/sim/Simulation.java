@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** One seeded run: rough times, then calm ones until all that was committed is delivered and acked, then the reckoning. */
 final class Simulation {
@@ -23,7 +22,8 @@ final class Simulation {
     private final History history;
     private final Cluster cluster;
     private final Clients clients;
-    private final List<Consumer> consumers = new ArrayList<>();
+    private final AttemptJudge judge;
+    private final List<Runnable> consumers = new ArrayList<>();
     private final int roughSteps;
     private final Totals totals;
     private final Supplier<Optional<String>> errors;
@@ -43,16 +43,23 @@ final class Simulation {
         }
         cluster = new Cluster(world, history);
         clients = new Clients(world, history, cluster.receiptHandles());
+        judge = new AttemptJudge(world, history, cluster.receiptHandles());
         for (int i = 0; i <= CONSUMERS; i++) {
-            consumers.add(new Consumer(world, cluster, clients, i, onlyGroupOf(i)));
+            consumers.add(consumer(i));
         }
     }
 
-    private Clients.@Nullable Group onlyGroupOf(int consumer) {
-        if (world.busy) {
-            return consumer < 3 ? null : consumer < 5 ? Clients.JOBS : Clients.BUSY;
+    /** Returns what makes the steps of a consumer. */
+    private Runnable consumer(int id) {
+        if (!world.repeating) {
+            boolean follows = id > CONSUMERS - (world.quiet ? CONSUMERS / 2 : 1);
+            return new Consumer(world, cluster, clients, id, follows ? Clients.FOLLOWED : null)::step;
         }
-        return consumer > CONSUMERS - (world.quiet ? CONSUMERS / 2 : 1) ? Clients.FOLLOWED : null;
+        if (id < 4) {
+            return new Consumer(world, cluster, clients, id, id < 2 ? null : Clients.JOBS)::step;
+        }
+        Clients.Group group = Clients.OF_REPEATING.get(id % Clients.OF_REPEATING.size());
+        return new RepeatingConsumer(world, cluster, clients, judge, id, group)::step;
     }
 
     String traceText() {
@@ -93,6 +100,7 @@ final class Simulation {
             step();
             if (i % LOOK_EVERY == 0) {
                 cluster.seeThatSomebodyLeads();
+                judge.checkLeases();
                 missing = missing();
             }
         }
@@ -102,19 +110,23 @@ final class Simulation {
     }
 
     private Optional<String> missing() {
-        return history.unfinished().or(cluster::lagging).or(() -> {
-            SimulatedSource source = history.source();
-            return source.confirmed().equals(source.end())
-                    ? Optional.empty()
-                    : Optional.of("Postgres holds WAL from " + source.confirmed() + ", its end is " + source.end());
-        });
+        return history.unfinished()
+                .or(cluster::lagging)
+                .or(cluster::openAttempts)
+                .or(() -> {
+                    SimulatedSource source = history.source();
+                    return source.confirmed().equals(source.end())
+                            ? Optional.empty()
+                            : Optional.of(
+                                    "Postgres holds WAL from " + source.confirmed() + ", its end is " + source.end());
+                });
     }
 
     private void step() {
         steps++;
         world.nowNanos += world.below(world.rough ? world.paceNanos() : CALM_PACE_NANOS);
         if (world.below(5) == 0) {
-            world.oneOf(consumers).step();
+            world.oneOf(consumers).run();
         } else {
             cluster.step();
         }
@@ -141,7 +153,8 @@ final class Simulation {
             case 6, 7, 8 -> sleep(3_000);
             case 9 -> sleep(15_000);
             case 10 -> {
-                if (world.oneIn(6)) {
+                // An attempt can be repeated for five minutes.
+                if (!world.repeating && world.oneIn(6)) {
                     sleep(LONG_SLEEP_MILLIS);
                 }
             }

@@ -40,6 +40,11 @@ final class Totals {
     /** Receives that got the same messages again. */
     long repeated;
 
+    long handledAfterRepetition;
+    long abandonedWaits;
+    long doubledReceives;
+    long lateOriginals;
+    long rejected;
     long leasesEnded;
     long samplesWithRanges;
     long leasesExtended;
@@ -92,6 +97,11 @@ final class Totals {
         counts.put("grants behind their append", grantedAhead);
         counts.put("granted again", redelivered);
         counts.put("receives repeated", repeated);
+        counts.put("messages handled after a repetition", handledAfterRepetition);
+        counts.put("receives repeated while they waited", abandonedWaits);
+        counts.put("receives doubled", doubledReceives);
+        counts.put("originals after their repetition", lateOriginals);
+        counts.put("messages whose filter failed", rejected);
         counts.put("leases that ended", leasesEnded);
         counts.put("samples with ranges", samplesWithRanges);
         counts.put("leases extended", leasesExtended);

@@ -34,8 +34,8 @@ final class World {
     /** Of this seed: little is written and little breaks, so that consumers often wait at the end of the log. */
     final boolean quiet;
 
-    /** Of this seed: consumers receive alike and acknowledge at once, as those of SQS do. */
-    final boolean busy;
+    /** Of this seed: most consumers are {@link RepeatingConsumer}s. */
+    final boolean repeating;
 
     private final int paceNanos;
 
@@ -49,9 +49,9 @@ final class World {
         this.random = new SplittableRandom(seed);
         this.sabotage = sabotage;
         this.totals = totals;
-        this.busy = seed % 50 >= 44;
-        this.quiet = busy || seed % 4 == 3;
-        this.paceNanos = PACES_NANOS[busy ? 0 : below(PACES_NANOS.length)];
+        this.repeating = seed % 50 >= 44;
+        this.quiet = seed % 4 == 3;
+        this.paceNanos = PACES_NANOS[below(PACES_NANOS.length)];
         this.diskOneIn = DISKS_ONE_IN[below(DISKS_ONE_IN.length)];
     }
 
