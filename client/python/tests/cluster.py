@@ -47,7 +47,9 @@ def until(is_so: Callable[[], object]) -> None:
         time.sleep(0.05)
 
 
-class ClusterTest(unittest.TestCase):
+class OnCluster(unittest.TestCase):
+    """Gives each test a table and a group."""
+
     def setUp(self) -> None:
         self.name = f"py_{uuid.uuid4().hex}"
         self.path = f"/v1/groups/{self.name}"
@@ -63,6 +65,8 @@ class ClusterTest(unittest.TestCase):
     def unsettled(self) -> list[Any]:
         return list(api("GET", f"{self.path}/messages")["messages"])
 
+
+class ClusterTest(OnCluster):
     def test_should_keep_values_exact(self) -> None:
         amount, large = "12345678901234567890.1234567890", 2**63 - 1
         data = f'{{"price": {amount}, "id": {large}, "text": "\\u00e9", "deep": {"[" * 2_000}{"]" * 2_000}}}'

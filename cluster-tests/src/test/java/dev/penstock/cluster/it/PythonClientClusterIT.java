@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code client/python/tests/cluster.py}, which also runs the programs of today's manual and of the released ones. */
+/**
+ * Runs {@code cluster.py} and {@code failover.py} of {@code client/python/tests}. The first also runs the programs of
+ * today's manual and of the released ones.
+ */
 @Tag("slow")
 @OnSharedCluster
 class PythonClientClusterIT {
@@ -25,7 +28,9 @@ class PythonClientClusterIT {
                         .collect(Collectors.joining(File.pathSeparator)));
 
         try (Application tests = Application.start(
-                PythonClient.DIRECTORY, variables, PythonClient.command("-m", "unittest", "-v", "tests.cluster"))) {
+                PythonClient.DIRECTORY,
+                variables,
+                PythonClient.command("-m", "unittest", "-v", "tests.cluster", "tests.failover"))) {
             tests.awaitExit(0);
         }
     }
