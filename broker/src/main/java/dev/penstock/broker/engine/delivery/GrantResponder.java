@@ -227,17 +227,22 @@ final class GrantResponder {
                     evaluated.mayHaveExpired()));
         }
         // This comes first, so that the next receive of the client finds the surplus.
-        releaseUnread(group, granted, events);
+        releaseUnread(grant, events);
         if (!response.complete(
                 new ReceiveResult(grant.index, grant.plannedNanos, grant.releasableUntil(), deliveries))) {
             release(grant);
         }
     }
 
-    /** Releases the surplus, and messages whose event was trimmed meanwhile, which are counted as lost. */
-    private void releaseUnread(GroupState group, Reply.Granted granted, List<MessageReader.Read> events) {
+    /**
+     * Releases the surplus, which an earlier response has left out too. Also releases messages whose event was trimmed meanwhile, which are
+     * counted as lost, unless an earlier response may have had them.
+     */
+    private void releaseUnread(Grant grant, List<MessageReader.Read> events) {
+        GroupState group = grant.group;
+        Reply.Granted granted = grant.granted;
         List<LeaseRef> unread = IntStream.range(0, events.size())
-                .filter(i -> events.get(i) instanceof MessageReader.Missing
+                .filter(i -> (events.get(i) instanceof MessageReader.Missing && !grant.isRepeated)
                         || events.get(i) instanceof MessageReader.Surplus)
                 .mapToObj(i -> leaseAt(granted, i))
                 .toList();
