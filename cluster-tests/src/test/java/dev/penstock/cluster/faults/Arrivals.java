@@ -6,6 +6,7 @@ import java.util.Map;
 
 /** When each numbered change first reached the handler of one consumer. Thread-safe. */
 final class Arrivals {
+    private final int rows;
     private final Map<Long, Long> firstNanos = new HashMap<>();
     private final Map<Long, Integer> deliveryCounts = new HashMap<>();
 
@@ -15,6 +16,11 @@ final class Arrivals {
      * @param redelivered how many came with a delivery count above 1
      */
     record Outcome(Duration latestRow, long missing, long redelivered) {}
+
+    /** @param rows only the changes of the rows below this id must come */
+    Arrivals(int rows) {
+        this.rows = rows;
+    }
 
     synchronized void add(long change, int deliveryCount, long nanos) {
         firstNanos.putIfAbsent(change, nanos);
@@ -27,6 +33,9 @@ final class Arrivals {
         long missing = 0;
         long redelivered = 0;
         for (Map.Entry<Long, Long> commit : commitNanos.entrySet()) {
+            if (commit.getKey() % NumberedChanges.ROWS >= rows) {
+                continue;
+            }
             latest = Math.max(latest, firstNanos.getOrDefault(commit.getKey(), nowNanos) - commit.getValue());
             missing += firstNanos.containsKey(commit.getKey()) ? 0 : 1;
             redelivered += deliveryCounts.getOrDefault(commit.getKey(), 1) > 1 ? 1 : 0;

@@ -53,7 +53,7 @@ final class Audience implements AutoCloseable {
         this.balancer = new Balancer(cluster.sandbox());
         this.endpoint =
                 HttpServer.create(new InetSocketAddress(cluster.network().bridgeAddress(), 0), 0);
-        listeners.forEach(listener -> arrivals.put(listener, new Arrivals()));
+        listeners.forEach(listener -> arrivals.put(listener, new Arrivals(listener.rows())));
         endpoint.createContext("/", this::accept);
         endpoint.start();
         for (Listener listener : listeners) {
@@ -74,7 +74,7 @@ final class Audience implements AutoCloseable {
                 + endpoint.getAddress().getPort();
         switch (listener.role()) {
             case LOOP -> cluster.client().createGroup(group.visibleAfter(LEASE));
-            case SQS -> cluster.client().createGroup(group);
+            case SQS -> cluster.client().createGroup(group.matching("record.id < " + listener.rows()));
             case WEBHOOK ->
                 cluster.client()
                         .webhooks()

@@ -57,6 +57,11 @@ enum Listener {
         return role == Role.LOOP || role == Role.STREAM;
     }
 
+    /** It gets the changes of the rows below this id. One program that takes ten messages at a time could hardly keep up with all. */
+    int rows() {
+        return role == Role.SQS ? NumberedChanges.ROWS / 4 : NumberedChanges.ROWS;
+    }
+
     /** That of promise 9. */
     Duration bound() {
         return Duration.ofSeconds(isOurClient() ? 3 : 5);

@@ -76,7 +76,7 @@ class MatrixTest {
 
     @Test
     void shouldMeasureTheFirstArrivalOfEachRowAndAMissingRowUntilNow() {
-        Arrivals arrivals = new Arrivals();
+        Arrivals arrivals = new Arrivals(NumberedChanges.ROWS);
         arrivals.add(1, 1, 130);
         arrivals.add(2, 1, 210);
         arrivals.add(1, 2, 900);
