@@ -1,4 +1,4 @@
-import {Attempt} from './attempt.js';
+import type {Attempt} from './attempt.js';
 import {completed, ranges, type Abbreviated, type Whole} from './compact.js';
 import type {AnyAction, ChangeEvent} from './events.js';
 import {COMPACT, type RequestSocket} from './socket.js';
@@ -142,17 +142,11 @@ export class GroupRequests {
         } while (next !== null);
     }
 
-    receive<E>(wanted: Wanted, options: RequestOptions): Promise<Received<E>> {
+    receive<E>(wanted: Wanted, attempt: Attempt, options: RequestOptions): Promise<Received<E>> {
         const body = {...receiveBody(wanted), wait: millis(options.holdMillis ?? 0)};
         // After a fault a receive does not wait for messages, so that the recovery shows at once.
         const repeatedBody = {...body, wait: millis(0)};
-        return this.#transport.json({method: 'POST', path: `${this.#path}/receive`, body, repeatedBody, attempt: new Attempt()}, options);
-    }
-
-    /** Whether the node that gets the receives may have fallen silent. */
-    get isNodeInDoubt(): boolean {
-        const {nodes} = this.#transport;
-        return nodes.liveness(nodes.leader).hasMissed;
+        return this.#transport.json({method: 'POST', path: `${this.#path}/receive`, body, repeatedBody, attempt}, options);
     }
 
     /** Begins to connect a socket for `receiveOver`. */

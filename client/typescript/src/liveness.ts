@@ -45,11 +45,6 @@ export class Liveness implements Witness {
         return this.#isSilent;
     }
 
-    /** Whether an alarm may be near. */
-    get hasMissed(): boolean {
-        return this.#misses > 0;
-    }
-
     heard(): void {
         const now = performance.now();
         this.#probeAt = now + QUIET_MILLIS;

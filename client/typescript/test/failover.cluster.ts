@@ -95,13 +95,14 @@ for (const [what, fault] of Object.entries(FAULTS)) {
 
 test('a consumer that stops releases the messages of a response that it has lost', PATIENCE, async (context) => {
     const group = await createGroup('none');
-    const client = await clientWith(context, FAULTS['its node vanishes'], hasMessages);
     const stop = new AbortController();
+    // It stops before it can have noticed the fault.
+    const client = await clientWith(context, (proxy) => { proxy.vanish(); stop.abort(); }, hasMessages);
     // A stop has a few seconds, which a loaded machine can miss.
     context.mock.method(globalThis, 'setTimeout', (call: () => void, millis: number, ...rest: []) =>
         realSetTimeout(call, millis === 2_000 || millis === 5_000 ? PATIENCE.timeout : millis, ...rest));
 
-    await client.consume(group, () => undefined, {signal: stop.signal, onRetry: () => { stop.abort(); }});
+    await client.consume(group, () => undefined, {signal: stop.signal, onRetry: () => undefined});
 
     assert.deepEqual((await ask(group, 'receive', {max: ALL.length})).map((message) => message.delivery_count), ALL.map(() => 1));
 });

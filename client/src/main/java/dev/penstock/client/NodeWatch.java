@@ -95,10 +95,6 @@ final class NodeWatch {
         doublings = 0;
     }
 
-    synchronized boolean hasMissedProbe() {
-        return !wasHeard && unansweredMillis >= allowanceMillis();
-    }
-
     /** Sends a probe unless one is in flight. A probe that is late stays in flight, because a new connection would take longer still. */
     synchronized void probe() {
         if (probe.isDone()) {

@@ -19,14 +19,12 @@ final class ReceiveAttempt {
     private final ReceiveOptions options;
     private final boolean isOfSocket;
     private final AtomicInteger sent;
-    private volatile boolean mayHoldLeases;
 
     private ReceiveAttempt(String id, ReceiveOptions options, boolean isOfSocket) {
         this.id = id;
         this.options = options;
         this.isOfSocket = isOfSocket;
         this.sent = new AtomicInteger(isOfSocket ? 1 : 0);
-        this.mayHoldLeases = isOfSocket;
     }
 
     static ReceiveAttempt of(ReceiveOptions options) {
@@ -62,19 +60,8 @@ final class ReceiveAttempt {
         }
     }
 
-    /** Notes that a request may have been applied although its messages have not arrived. */
-    void outcomeUnknown() {
-        mayHoldLeases = true;
-    }
-
-    /** Notes that the client has closed the connection of a request. A living node then releases the messages of a first try only. */
-    void cutOff(boolean isNodeSilent) {
-        if (isNodeSilent || sent.get() > 1) {
-            outcomeUnknown();
-        }
-    }
-
+    /** Even a living node cannot know whether the client has read a response before it closed the connection. */
     boolean mayHoldLeases() {
-        return mayHoldLeases;
+        return sent.get() > 0;
     }
 }

@@ -135,12 +135,6 @@ final class Transport {
             return new Call("POST", path, body, wait, true, true, attempt);
         }
 
-        void outcomeUnknown() {
-            if (attempt != null) {
-                attempt.outcomeUnknown();
-            }
-        }
-
         /**
          * True for receives and acknowledgements, which are frequent. Followers forward other requests to the leader.
          */

@@ -79,9 +79,8 @@ final class Tries {
         CompletableFuture<HttpResponse<byte[]>> exchange = transport.exchange(url, call, readers.apply(url));
         // Cancelling closes the connection, so that the server leases no messages to it.
         CompletableFuture<HttpResponse<byte[]>> unused = result.whenComplete((answer, failure) -> {
-            ReceiveAttempt attempt = call.attempt();
-            if (result.isCancelled() && exchange.cancel(true) && attempt != null) {
-                attempt.cutOff(transport.watch(url).hasMissedProbe());
+            if (result.isCancelled()) {
+                exchange.cancel(true);
             }
         });
         CompletableFuture<HttpResponse<byte[]>> unusedToo = exchange.whenComplete((answer, failure) -> {
@@ -98,9 +97,6 @@ final class Tries {
     private void answered(int url, HttpResponse<byte[]> answer) {
         int status = answer.statusCode();
         roundHasResponse = true;
-        if (status >= 500) {
-            call.outcomeUnknown();
-        }
         if (call.repeatable() && (status == 503 || (call.isWatched() && OF_PROXIES.contains(status)))) {
             nodes.failed(url);
             nodes.silent().forEach(silent -> transport.watch(silent).probe());
@@ -121,9 +117,6 @@ final class Tries {
         boolean neverSent = failure instanceof SSLHandshakeException
                 || failure instanceof ConnectException
                 || failure instanceof HttpConnectTimeoutException;
-        if (!neverSent) {
-            call.outcomeUnknown();
-        }
         if (failure instanceof IOException) {
             nodes.failed(url);
             // A node that was only slow still gets the time that the options give it for a response.
