@@ -34,7 +34,7 @@ final class Audience implements AutoCloseable {
     private static final Duration LEASE = Duration.ofMinutes(5);
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final Duration POLL = Duration.ofMillis(25);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final MachineCluster cluster;
