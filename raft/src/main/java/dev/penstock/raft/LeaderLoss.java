@@ -100,8 +100,9 @@ final class LeaderLoss implements AutoCloseable {
         // The last requests of an ended leader can arrive a moment later. One that is still heard after that is alive.
         boolean ended = last.term() == endedTerm && millisSince(endedNanos) < timeouts.electionMinMillis();
         long silentMillis = last.at().elapsedTimeMs();
-        if (!ended && silentMillis < timeoutMillis) {
-            return timeoutMillis - silentMillis;
+        long patienceMillis = patienceMillis();
+        if (!ended && silentMillis < patienceMillis) {
+            return patienceMillis - silentMillis;
         }
         Optional<Contact> missed = closed ? Optional.empty() : candidacy.forgetLeader(last);
         if (missed.isPresent()) {
@@ -116,13 +117,22 @@ final class LeaderLoss implements AutoCloseable {
         return RETRY_MILLIS;
     }
 
+    /** The newer a node is, the later it misses a silent leader. At its start that is after all older ones. */
+    private long patienceMillis() {
+        double newness = 1 - (double) (System.nanoTime() - startedNanos) / NEW_NANOS;
+        long rangeMillis = timeouts.electionMaxMillis() + NEW_DELAY_MILLIS - middleMillis();
+        return newness > 0 ? middleMillis() + Math.round(newness * rangeMillis) : timeoutMillis;
+    }
+
+    /** Ratis' timer seldom fires below this, so a short pause of the leader is as harmless as without this class. */
+    private long middleMillis() {
+        return (timeouts.electionMinMillis() + timeouts.electionMaxMillis()) / 2L;
+    }
+
     /** Draws the term's timeout, and opens the connections to the other followers with a pre-vote that they refuse. */
     private void prepare(RaftPeerId leader, long term) {
         preparedTerm = term;
-        // Ratis' timer seldom fires in the lower half of the range, so a short pause of the leader is as harmless as
-        // without this class.
-        long middleMillis = (timeouts.electionMinMillis() + timeouts.electionMaxMillis()) / 2L;
-        timeoutMillis = ThreadLocalRandom.current().nextLong(middleMillis, timeouts.electionMaxMillis() + 1L);
+        timeoutMillis = ThreadLocalRandom.current().nextLong(middleMillis(), timeouts.electionMaxMillis() + 1L);
         new PreVotes(member, leader, term, null).ask();
     }
 
