@@ -3,6 +3,9 @@ package dev.penstock.raft;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -26,6 +29,7 @@ final class LeaderPort extends ServerTransportFilter {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderPort.class);
 
     private static final int CONNECT_MILLIS = 1_000;
+    private static final Duration AT_ONCE = Duration.ofMillis(200);
 
     /** One further check can wait, because an ending process may close its port after the first of its connections. */
     private final Executor checks = new ThreadPoolExecutor(
@@ -48,7 +52,7 @@ final class LeaderPort extends ServerTransportFilter {
             long term = member.getInfo().getCurrentTerm();
             RaftPeerId leader = member.getInfo().getLeaderId();
             RaftPeer peer = leader == null ? null : member.getRaftConf().getPeer(leader);
-            if (peer != null && member.getInfo().isFollower() && refuses(addresses.apply(peer))) {
+            if (peer != null && member.getInfo().isFollower() && refuses(addresses.apply(peer), AT_ONCE)) {
                 onEnded.accept(term);
             }
         };
@@ -59,15 +63,27 @@ final class LeaderPort extends ServerTransportFilter {
         checks.execute(check);
     }
 
-    private static boolean refuses(String address) {
+    /** A proxy before the port, such as that of Docker or of a service mesh, accepts the connection and then closes it. */
+    static boolean refuses(String address, Duration closedWithin) {
         try (Socket socket = new Socket()) {
             socket.connect(NetUtils.createSocketAddr(address), CONNECT_MILLIS);
-            return false;
+            return isClosed(socket, closedWithin);
         } catch (ConnectException refused) {
             return true;
         } catch (IOException unreachable) {
             LOG.debug("The leader's port does not respond", unreachable);
             return false;
+        }
+    }
+
+    private static boolean isClosed(Socket socket, Duration within) throws IOException {
+        socket.setSoTimeout(Math.toIntExact(within.toMillis()));
+        try {
+            return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException waitsForHandshake) {
+            return false;
+        } catch (SocketException reset) {
+            return true;
         }
     }
 }
