@@ -173,9 +173,13 @@ final class TestCluster implements AutoCloseable {
         }
 
         void kill() {
+            abandon();
+            release();
+        }
+
+        private void abandon() {
             node.abandon();
             node.close();
-            release();
         }
 
         @Override
@@ -435,13 +439,28 @@ final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        killAll();
+        endAll(this::end);
+    }
+
+    /** For a node that never starts again. Ratis may never finish closing a log that has failed, for which no process would wait. */
+    private void end(Member member) {
+        if (halts.stream().anyMatch(halt -> halt.startsWith(member.nodeId + ": "))) {
+            member.abandon();
+            member.directory.close();
+        } else {
+            member.kill();
+        }
     }
 
     void killAll() {
+        endAll(Member::kill);
+    }
+
+    private void endAll(Consumer<Member> end) {
         // At the same time: each waits two seconds for the silence of Ratis' event loops.
         CompletableFuture<?>[] ends = members.values().stream()
-                .map(member -> CompletableFuture.runAsync(member::kill, task -> new Thread(task, "kill").start()))
+                .map(member ->
+                        CompletableFuture.runAsync(() -> end.accept(member), task -> new Thread(task, "kill").start()))
                 .toArray(CompletableFuture<?>[]::new);
         members.clear();
         CompletableFuture.allOf(ends).join();
