@@ -617,7 +617,9 @@ paths:
       summary: Receive messages.
       description: |-
         No other consumer gets them before their visibility timeout ends. If the client
-        disconnects, nothing is leased. A WebSocket at this path carries the same requests and responses.
+        disconnects, nothing is leased. A WebSocket at this path carries the same requests and responses. A
+        request that repeats the header field `Penstock-Attempt-Id` of an earlier one gets the messages of that
+        one's response, and `Penstock-Attempt-Number` counts the tries.
       security:
       - bearer:
         - consume
@@ -628,16 +630,6 @@ paths:
           type: string
           pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
         required: true
-      - name: Penstock-Attempt-Id
-        in: header
-        schema:
-          type: string
-        description: A new random text for each receive. A repetition with the same text gets the messages of a response that was lost.
-      - name: Penstock-Attempt-Number
-        in: header
-        schema:
-          type: string
-        description: "Counts the tries of this attempt, from 1 on."
       requestBody:
         required: false
         content:

@@ -108,11 +108,9 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                 post("receive")
                         .named("receiveMessages", """
                                 Receive messages. No other consumer gets them before their visibility timeout ends. If the client
-                                disconnects, nothing is leased. A WebSocket at this path carries the same requests and responses.""")
-                        .requestHeader(
-                                AttemptHeaders.ID,
-                                "A new random text for each receive. A repetition with the same text gets the messages of a response that was lost.")
-                        .requestHeader(AttemptHeaders.NUMBER, "Counts the tries of this attempt, from 1 on.")
+                                disconnects, nothing is leased. A WebSocket at this path carries the same requests and responses. A
+                                request that repeats the header field `Penstock-Attempt-Id` of an earlier one gets the messages of that
+                                one's response, and `Penstock-Attempt-Number` counts the tries.""")
                         .body(ReceiveMessagesRequest.class)
                         .returns(200, MessageJson.ReceivedMessages.class, "The messages, or none if none came in time.")
                         .fails(IN_FLIGHT_LIMIT)
