@@ -105,7 +105,8 @@ class TablesIT {
     @Test
     void shouldGiveAMigrationOnlyToThoseWhoAskAndAfterTheRowsOfTheOldName() throws Exception {
         publish("carts", "id int primary key");
-        client.createGroup(GroupSpec.named("plain").on("main").ofTables(List.of("public.carts", "public.baskets")));
+        client.createGroup(
+                GroupSpec.named("plain").on("main").inAnyOrder().ofTables(List.of("public.carts", "public.baskets")));
         client.createGroup(GroupSpec.named("asking")
                 .on("main")
                 .inOrder()
