@@ -11,6 +11,7 @@ import dev.penstock.raft.StateMark;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,9 @@ public final class ClusterPeers {
 
     static final String MARKS = "/internal/marks";
     static final String STATUS = "/internal/status";
+
+    /** Whether the node is a leader that is ready. */
+    private static final String LEADS = "leads";
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
@@ -59,7 +63,15 @@ public final class ClusterPeers {
     public static void serve(
             PeerHandlers handlers, RaftNode raft, Supplier<CompletableFuture<Map<String, String>>> status) {
         handlers.add(MARKS, call -> CompletableFuture.completedFuture(KeyValueLines.encodeMarks(raft.marks())));
-        handlers.add(STATUS, call -> status.get().thenApply(KeyValueLines::encode));
+        handlers.add(STATUS, call -> {
+            // This is read first, so that the applied index is at least as new.
+            String leads = Boolean.toString(raft.leaderView().leadership().leads());
+            return status.get().thenApply(lines -> {
+                Map<String, String> all = new LinkedHashMap<>(lines);
+                all.put(LEADS, leads);
+                return KeyValueLines.encode(all);
+            });
+        });
     }
 
     // ---- asking ----
@@ -113,9 +125,17 @@ public final class ClusterPeers {
                 .reduce(CompletableFuture.completedFuture(0), (sum, one) -> sum.thenCombine(one, Integer::sum));
     }
 
-    /** The index up to which one node has applied the log; fails if it does not answer within two seconds. */
+    /**
+     * The index up to which the leader has applied the log. It fails if that node does not answer within two seconds, or is no leader that is
+     * ready: right after its election it may not have applied what readers have seen already.
+     */
     public CompletableFuture<Long> applied(String peer) {
-        return statusLines(peer).thenApply(lines -> Long.parseLong(KeyValueLines.required(lines, StatusLines.APPLIED)));
+        return statusLines(peer).thenApply(lines -> {
+            if ("false".equals(lines.get(LEADS))) {
+                throw new IllegalStateException("expected node " + peer + " to lead");
+            }
+            return Long.parseLong(KeyValueLines.required(lines, StatusLines.APPLIED));
+        });
     }
 
     // ---- digests ----
