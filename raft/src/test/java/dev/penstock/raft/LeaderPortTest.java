@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LeaderPortTest {
 
     private static ServerSocket listen() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     @Test
