@@ -41,6 +41,9 @@ final class NodeWatch {
     /** Assumed until the node has responded, so that a distant node has time for the handshakes of TCP and TLS. */
     private static final long FIRST_ROUND_TRIP_MILLIS = 250;
 
+    /** A stream that is never quiet has only its first response to go by, which includes the handshakes. So it gets a few probes. */
+    private static final int MEASURING_PROBES = 3;
+
     /** Sixteen times the allowance is about the default time limit of a response. */
     private static final int MAX_DOUBLINGS = 4;
 
@@ -58,6 +61,7 @@ final class NodeWatch {
     private long unansweredMillis;
     private long roundTripMillis = FIRST_ROUND_TRIP_MILLIS;
     private int doublings;
+    private int measuringProbes;
 
     /**
      * @param sendProbe its result succeeds with any response, and is cancelled when the node is found silent
@@ -131,6 +135,7 @@ final class NodeWatch {
             wasHeard = false;
             quietMillis = 0;
             unansweredMillis = 0;
+            measure();
         }
         quietMillis += TICK_MILLIS;
         sinceProbeMillis += TICK_MILLIS;
@@ -147,6 +152,14 @@ final class NodeWatch {
             }
         }
         return true;
+    }
+
+    private void measure() {
+        boolean isSlow = 4 * roundTripMillis > MIN_ALLOWANCE_MILLIS;
+        if (isSlow && !waiting.isEmpty() && measuringProbes < MEASURING_PROBES && sinceProbeMillis >= PROBE_MILLIS) {
+            measuringProbes++;
+            probe();
+        }
     }
 
     /** The allowance doubles until a request succeeds, so that a node that is merely slow is served in the end. */
