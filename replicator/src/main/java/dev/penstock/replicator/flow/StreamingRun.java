@@ -69,7 +69,6 @@ final class StreamingRun {
     private boolean caughtUp;
     private boolean gotData;
     private long tablesAnnounced;
-    private long lastCommitMicros;
     private final long openedNanos;
     private long lastMessageNanos;
     private boolean accepted;
@@ -195,7 +194,7 @@ final class StreamingRun {
                 note(seen),
                 flushed,
                 keepaliveEnd,
-                lastCommitMicros,
+                pendingAppends.storedCommitMicros(),
                 stored,
                 watches.coverage().coverage(),
                 changes.valuesAsText(),
@@ -297,7 +296,6 @@ final class StreamingRun {
             accepted = true;
             flushed.stored(stored.endLsn());
             documents.logGrew();
-            lastCommitMicros = Math.max(lastCommitMicros, stored.maxCommitMicros());
             stored = pendingAppends.takeStored();
         }
         Lsn idle = idleAdvance.takeAccepted();

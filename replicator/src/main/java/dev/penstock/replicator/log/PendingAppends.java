@@ -23,6 +23,7 @@ public final class PendingAppends implements BatchAssembler.Sink {
     private final Queue<Proposed> outstanding = new ArrayDeque<>();
     private long outstandingBytes;
     private SourcePosition storedLast;
+    private long storedCommitMicros;
 
     /** Commands that the next batch has to wait for, because the log would accept it without them. */
     private final Queue<Awaited> awaited = new ArrayDeque<>();
@@ -35,7 +36,11 @@ public final class PendingAppends implements BatchAssembler.Sink {
         this.wake = wake;
     }
 
-    private record Proposed(BatchHeader header, long bytes, CompletableFuture<ReplicatedLog.AppendOutcome> outcome) {}
+    private record Proposed(
+            BatchHeader header,
+            long commitMicros,
+            long bytes,
+            CompletableFuture<ReplicatedLog.AppendOutcome> outcome) {}
 
     private record Awaited(CompletableFuture<ReplicatedLog.Outcome> outcome, String doing) {}
 
@@ -52,9 +57,19 @@ public final class PendingAppends implements BatchAssembler.Sink {
     /** Adds a batch that the caller has proposed directly behind the previous one. */
     public void add(EventBatch batch, CompletableFuture<ReplicatedLog.AppendOutcome> outcome) {
         long bytes = batch.bodies().length;
-        outstanding.add(new Proposed(batch.header(), bytes, outcome));
+        outstanding.add(new Proposed(batch.header(), latestCommitMicros(batch), bytes, outcome));
         outstandingBytes += bytes;
         Outcomes.wake(outcome, wake);
+    }
+
+    private static long latestCommitMicros(EventBatch batch) {
+        long latest = 0;
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.columns().hasCommitTime(i)) {
+                latest = Math.max(latest, batch.columns().commitMicros(i));
+            }
+        }
+        return latest;
     }
 
     /** Has the log diverge after the proposed batches. */
@@ -81,6 +96,11 @@ public final class PendingAppends implements BatchAssembler.Sink {
         return storedLast;
     }
 
+    /** The latest commit time among the batches that are known to be stored, or 0. */
+    public long storedCommitMicros() {
+        return storedCommitMicros;
+    }
+
     /** Header of the next stored batch; null if there is none. Any other outcome than "stored" is a fault. */
     @Nullable
     public BatchHeader takeStored() throws SourceFault {
@@ -97,6 +117,7 @@ public final class PendingAppends implements BatchAssembler.Sink {
             outstanding.remove();
             outstandingBytes -= next.bytes();
             storedLast = next.header().last();
+            storedCommitMicros = Math.max(storedCommitMicros, next.commitMicros());
             return next.header();
         }
         if (outcome instanceof ReplicatedLog.AppendOutcome.Refused refused) {

@@ -4,6 +4,7 @@ import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TimeSearch;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -13,12 +14,12 @@ import java.util.function.Predicate;
 
 /**
  * Resolves the positions of a replay in an archive, as a stream does in its log. A position is refused unless the archive can tell the first
- * event from there on. All results are stored offsets. A search reads some descriptions and one index. One thread.
+ * event from there on. All results are stored offsets. A search reads some descriptions and usually one index. One thread.
  */
 public record ArchivePositions(Archive archive) {
 
     /**
-     * @param earlierMicros the latest commit time among the events before it
+     * @param earlierMicros the largest time among the events before it
      * @param previous the position of the event before it
      */
     private record Found(long offset, SourcePosition position, long earlierMicros, SourcePosition previous) {}
@@ -32,12 +33,17 @@ public record ArchivePositions(Archive archive) {
             return ofOffset(at.offset());
         }
         if (position instanceof StartPosition.AtTime at) {
-            return ofTime(at.micros());
+            return ofTime(at.micros()).first().orElseThrow();
         }
         return position instanceof StartPosition.AtLsn at ? ofLsn(at.lsn()) : position.resolve(earliest(), end());
     }
 
-    /** Returns the latest commit time among the events before one that the archive has. */
+    /** Returns the offset of the first commit at a time or later. Unlike a position, it lies after the gaps and messages before that commit. */
+    public long firstCommitAt(long micros) throws IOException {
+        return ofTime(micros).commit().orElseThrow();
+    }
+
+    /** Returns the largest time among the events before one that the archive has. */
     public long earlierMicros(long offset) throws IOException {
         return first(file -> file.to() > offset, (entry, i) -> entry.offset() + i >= offset)
                 .orElseThrow()
@@ -62,14 +68,41 @@ public record ArchivePositions(Archive archive) {
         return offset;
     }
 
-    private long ofTime(long micros) throws IOException {
-        Optional<Found> found = first(
-                file -> file.commits().latestMicros() >= micros,
-                (entry, i) -> entry.skeleton().columns().commitMicros(i) >= micros);
-        if (found.isEmpty() || (found.get().offset > 0 && found.get().earlierMicros >= micros)) {
-            throw outside("the time " + time(micros));
+    /** Returns a search that has ended. It reads further indexes only while the times of messages are ahead of those of the commits. */
+    private TimeSearch ofTime(long micros) throws IOException {
+        TimeSearch search = new TimeSearch(micros);
+        List<FileName> names = archive.names();
+        long next = 0;
+        // The largest time among the events that the search has not seen, until the next commit shows that they are all
+        // earlier.
+        long unseenMicros = Long.MIN_VALUE;
+        for (int place = firstFile(file -> file.commits().latestMicros() >= micros); place < names.size(); place++) {
+            ArchiveFile file = archive.describe(names.get(place));
+            unseenMicros = file.from() == next ? unseenMicros : file.commits().earlierMicros();
+            next = file.to();
+            try (IndexReader index = new IndexReader(archive, file)) {
+                for (Optional<IndexEntry> entry = index.next(); entry.isPresent(); entry = index.next()) {
+                    EventBatch.Columns columns = entry.get().skeleton().columns();
+                    for (int i = 0; i < entry.get().skeleton().size(); i++) {
+                        if (columns.hasCommitTime(i)) {
+                            if (TimeSearch.latestBefore(columns.commitMicros(i), unseenMicros) >= micros) {
+                                throw outside("the time " + time(micros));
+                            }
+                            unseenMicros = Long.MIN_VALUE;
+                        }
+                        if (search.endsWith(entry.get().offset() + i, columns, i)) {
+                            return search;
+                        }
+                    }
+                }
+            }
         }
-        return found.get().offset;
+        throw search.first().isEmpty()
+                ? outside("the time " + time(micros))
+                : new ArchiveException(
+                        ArchiveException.Kind.OUT_OF_RANGE,
+                        "the archive is not whole at the time " + time(micros)
+                                + ", because it has no commit from then on, and earlier ones may still arrive; its end is latest");
     }
 
     /** LSNs can repeat from epoch to epoch, so this takes the newest one that had begun at this LSN. */
@@ -99,8 +132,14 @@ public record ArchivePositions(Archive archive) {
                 (entry, i) -> !wanted.isAfter(entry.skeleton().columns().position(i)));
     }
 
-    /** @param isFarEnough once it is true of a range, it is true of all later ones */
     private Optional<Found> first(Predicate<ArchiveFile> isFarEnough, Wanted wanted) throws IOException {
+        List<FileName> names = archive.names();
+        int place = firstFile(isFarEnough);
+        return place == names.size() ? Optional.empty() : firstIn(archive.describe(names.get(place)), wanted);
+    }
+
+    /** @param isFarEnough once it is true of a range, it is true of all later ones */
+    private int firstFile(Predicate<ArchiveFile> isFarEnough) throws IOException {
         List<FileName> names = archive.names();
         int low = 0;
         int high = names.size();
@@ -112,7 +151,7 @@ public record ArchivePositions(Archive archive) {
                 low = middle + 1;
             }
         }
-        return low == names.size() ? Optional.empty() : firstIn(archive.describe(names.get(low)), wanted);
+        return low;
     }
 
     private Optional<Found> firstIn(ArchiveFile file, Wanted wanted) throws IOException {

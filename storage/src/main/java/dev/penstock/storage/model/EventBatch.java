@@ -127,6 +127,14 @@ public final class EventBatch {
             return xid(i) == 0 && action(i) == Action.MESSAGE;
         }
 
+        /**
+         * Returns whether the event's time is that of a commit. Schema events, documents and the rows of a backfill have that of the
+         * transaction that marks their place. A gap and a message outside of transactions have the time at which they were read.
+         */
+        public boolean hasCommitTime(int i) {
+            return action(i) != Action.GAP && !isLoneMessage(i);
+        }
+
         public Columns with(MessageColumns messages) {
             return with(messages, contexts);
         }

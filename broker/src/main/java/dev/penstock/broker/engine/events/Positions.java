@@ -15,6 +15,7 @@ import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TimeSearch;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,10 +35,10 @@ public final class Positions {
     /** A time may lie this far ahead, because the clocks of a client, a node and Postgres differ. */
     public static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
-    /** Concurrent transactions take their commit times in another order than they reach the WAL. */
-    private static final long DISORDER_MICROS = 1_000_000;
-
     private static final int MAX_NAMED_GAPS = 5;
+
+    /** @param isFinal false if events that belong before the offset may still arrive */
+    public record Found(long offset, boolean isFinal) {}
 
     private final StartLookup lookup;
     private final Clock wallClock;
@@ -54,7 +55,7 @@ public final class Positions {
 
     /** Returns the offset at which a reader begins. That of an offset may lie beyond the end, where a reader can wait. */
     public long first(MachineView view, StreamState stream, StartPosition position) {
-        return withGap(view, stream, position, located(view, stream, position));
+        return withGap(view, stream, position, located(view, stream, position).offset);
     }
 
     /** A reader that may begin within a gap gets its event, because nothing else would tell it that changes are missing. */
@@ -71,31 +72,31 @@ public final class Positions {
         return mayBeEarlier && followsGap(view, stream, offset);
     }
 
-    /** Returns the offset of the first event at the position. */
-    private long located(MachineView view, StreamState stream, StartPosition position) {
+    /** Finds the first event at the position. */
+    private Found located(MachineView view, StreamState stream, StartPosition position) {
         if (position instanceof StartPosition.AtOffset at) {
-            return ofOffset(view, stream, at.offset());
+            return new Found(ofOffset(view, stream, at.offset()), true);
         }
         if (position instanceof StartPosition.AtTime at) {
             return requireFilled(view, stream, position, ofTime(view, stream, at.micros()));
         }
         return position instanceof StartPosition.AtLsn at
                 ? requireFilled(view, stream, position, ofLsn(view, stream, at.lsn()))
-                : position.resolve(stream.earliest(), stream.end());
+                : new Found(position.resolve(stream.earliest(), stream.end()), true);
     }
 
     /** After the last event of a filled stream, only the end that its fill was given is known to leave no event out. */
-    private static long requireFilled(MachineView view, StreamState stream, StartPosition position, long offset) {
+    private static Found requireFilled(MachineView view, StreamState stream, StartPosition position, Found found) {
         Optional<Fill> fill = view.fill(stream);
-        if (fill.isEmpty() || offset < stream.end()) {
-            return offset;
+        if (fill.isEmpty() || found.isFinal) {
+            return found;
         }
         boolean isWithin = position.isSameRequest(fill.get().until())
                 || (position instanceof StartPosition.AtTime at
                         && fill.get().until() instanceof StartPosition.AtTime until
                         && at.micros() <= until.micros());
         if (fill.get().isDone(stream) && isWithin) {
-            return offset;
+            return found;
         }
         throw refused(
                 ErrorCode.OFFSET_OUT_OF_RANGE,
@@ -107,9 +108,10 @@ public final class Positions {
                                 : "which is still being filled; try again when that is done"));
     }
 
-    /** Returns a commit time that no event before this offset has passed. The stream must have an event at the offset. */
+    /** Returns a time that no event before this offset has passed. The stream must have an event at the offset. */
     public static long latestCommitBefore(MachineView view, StreamState stream, long offset) {
-        long trimmed = stream.earliest() == 0 ? 0 : trimmedMicros(view, stream).orElseThrow();
+        long trimmed =
+                stream.earliest() == 0 ? 0 : largestTrimmedMicros(view, stream).orElseThrow();
         return Math.max(
                 trimmed,
                 view.batchTimesAt(stream.id(), offset - 1)
@@ -119,7 +121,13 @@ public final class Positions {
 
     /** Returns the offset of the first event at the position, before which a range ends. It refuses an offset beyond the end. */
     public long inside(MachineView view, StreamState stream, StartPosition position) {
-        long offset = located(view, stream, position);
+        return end(view, stream, position).offset;
+    }
+
+    /** Does what {@link #inside} does, and also says whether the stored events are enough to tell. */
+    public Found end(MachineView view, StreamState stream, StartPosition position) {
+        Found found = located(view, stream, position);
+        long offset = found.offset;
         if (offset > stream.end()) {
             throw refused(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
@@ -128,7 +136,7 @@ public final class Positions {
                     "expected an offset from " + shown(stream, stream.earliest()) + " to " + shown(stream, stream.end())
                             + ", but got " + shown(stream, offset));
         }
-        return offset;
+        return found;
     }
 
     /** Returns the position as a command needs it. Apply resolves the earliest and the latest one itself. */
@@ -152,7 +160,7 @@ public final class Positions {
                     ? stream.stored(at.offset())
                     : Math.min(ofOffset(view, stream, at.offset()), stream.end() - 1) + 1;
         } else if (position instanceof StartPosition.AtTime at && at.micros() < Long.MAX_VALUE) {
-            after = lookup.ofTime(view, stream, at.micros() + 1);
+            after = lookup.ofTime(view, stream, at.micros() + 1).first().orElse(stream.end());
             requireBefore(stream, after, () -> ofTime(view, stream, at.micros()));
         } else if (position instanceof StartPosition.AtLsn at) {
             int epoch = lookup.epochOf(view, stream, at.lsn());
@@ -208,10 +216,11 @@ public final class Positions {
         return offset;
     }
 
-    private long ofTime(MachineView view, StreamState stream, long micros) {
+    private Found ofTime(MachineView view, StreamState stream, long micros) {
         Instant time = Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
         Instant now = wallClock.instant();
-        long offset = lookup.ofTime(view, stream, micros);
+        TimeSearch search = lookup.ofTime(view, stream, micros);
+        long offset = search.first().orElse(stream.end());
         if (offset == stream.end() && time.isAfter(now.plus(CLOCK_SKEW))) {
             throw refused(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
@@ -220,7 +229,7 @@ public final class Positions {
                     "the time " + time + " lies in the future, because it is " + now.truncatedTo(ChronoUnit.SECONDS)
                             + " now; check its zone, or name the end of the stream as latest");
         }
-        OptionalLong trimmed = trimmedMicros(view, stream);
+        OptionalLong trimmed = stream.earliest() == 0 ? OptionalLong.empty() : trimmedMicros(view, stream);
         if (stream.earliest() > 0 && !(trimmed.isPresent() ? trimmed.getAsLong() < micros : time.isAfter(now))) {
             throw trimmed(
                     view,
@@ -228,10 +237,10 @@ public final class Positions {
                     "the time " + time,
                     inArchive(view, stream, new StartPosition.AtTime(micros, StartPosition.UNRESOLVED), time));
         }
-        return offset;
+        return new Found(offset, search.commit().isPresent());
     }
 
-    private long ofLsn(MachineView view, StreamState stream, Lsn lsn) {
+    private Found ofLsn(MachineView view, StreamState stream, Lsn lsn) {
         int epoch = lookup.epochOf(view, stream, lsn);
         SourcePosition deleted = lookup.before(view, stream, stream.earliest());
         // The position of a message can lie one byte before the LSN that names it.
@@ -246,7 +255,8 @@ public final class Positions {
                     "the LSN " + lsn,
                     inArchive(view, stream, new StartPosition.AtLsn(lsn, StartPosition.UNRESOLVED), lsn));
         }
-        return lookup.ofLsn(view, stream, epoch, lsn);
+        long offset = lookup.ofLsn(view, stream, epoch, lsn);
+        return new Found(offset, offset < stream.end());
     }
 
     /** If no stored event lies before the offset, the position is refused as it is for a reader that goes forwards. */
@@ -256,17 +266,26 @@ public final class Positions {
         }
     }
 
-    /** No deleted event was committed later. Without a record the oldest batch that is left gives a bound. */
-    private static OptionalLong trimmedMicros(MachineView view, StreamState stream) {
+    /** No deleted event was committed later. */
+    private OptionalLong trimmedMicros(MachineView view, StreamState stream) {
+        OptionalLong largest = largestTrimmedMicros(view, stream);
+        OptionalLong commit = lookup.oldestCommitMicros(view, stream);
+        return largest.isPresent() && commit.isPresent()
+                ? OptionalLong.of(TimeSearch.latestBefore(commit.getAsLong(), largest.getAsLong()))
+                : largest;
+    }
+
+    /** No deleted event has a later time of any kind. Without a record the oldest batch that is left gives a bound. */
+    private static OptionalLong largestTrimmedMicros(MachineView view, StreamState stream) {
         OptionalLong recorded = view.trims().trimmedMicros(stream.id());
         return recorded.isPresent()
                 ? recorded
                 : view.batchTimesAt(stream.id(), stream.earliest()).stream()
-                        .mapToLong(oldest -> oldest.maxCommitMicros() + DISORDER_MICROS)
+                        .mapToLong(oldest -> oldest.maxCommitMicros() + TimeSearch.DISORDER_MICROS)
                         .findFirst();
     }
 
-    private static Refused trimmed(MachineView view, StreamState stream, String position, String inArchive) {
+    private Refused trimmed(MachineView view, StreamState stream, String position, String inArchive) {
         OptionalLong trimmed = trimmedMicros(view, stream);
         boolean isKnown = view.trims().trimmedMicros(stream.id()).isPresent();
         return refused(

@@ -10,15 +10,19 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TimeSearch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
  * Finds the offset that a time or an LSN means: a binary search over the batches of the log, then a walk through the
- * index of one. Reads some twenty batches of a log of a million.
+ * index of one. Reads some twenty batches of a log of a million, and more where a {@link TimeSearch} needs them.
  */
 public final class StartLookup {
+
+    private static final int MAX_BATCHES_WITHOUT_COMMIT = 1_000;
 
     private final BatchCache batches;
 
@@ -27,14 +31,39 @@ public final class StartLookup {
     }
 
     /** Commit times are not in order; no event before the one that is found was committed then or later. */
-    long ofTime(MachineView view, StreamState stream, long micros) {
-        long in = firstBatch(
+    TimeSearch ofTime(MachineView view, StreamState stream, long micros) {
+        TimeSearch search = new TimeSearch(micros);
+        long next = firstBatch(
                 stream,
                 offset -> view.batchTimesAt(stream.id(), offset)
                                 .map(BatchTimes::maxCommitMicros)
                                 .orElse(Long.MAX_VALUE)
                         >= micros);
-        return firstEvent(view, stream, in, (columns, i) -> columns.commitMicros(i) >= micros);
+        while (next < stream.end()) {
+            // After a lag this walk is long, and it must not evict the batches that consumers need.
+            LogBatch batch = LogBatch.read(view, stream.id(), next).orElseThrow();
+            for (; next < batch.endOffset(); next++) {
+                if (search.endsWith(next, batch.columns(), Math.toIntExact(next - batch.baseOffset()))) {
+                    return search;
+                }
+            }
+        }
+        return search;
+    }
+
+    /** Returns the time of the oldest stored commit, unless many batches without one come first. */
+    OptionalLong oldestCommitMicros(MachineView view, StreamState stream) {
+        long next = stream.earliest();
+        for (int read = 0; read < MAX_BATCHES_WITHOUT_COMMIT && next < stream.end(); read++) {
+            LogBatch batch = batch(view, stream, next);
+            for (int i = Math.toIntExact(next - batch.baseOffset()); i < batch.size(); i++) {
+                if (batch.columns().hasCommitTime(i)) {
+                    return OptionalLong.of(batch.columns().commitMicros(i));
+                }
+            }
+            next = batch.endOffset();
+        }
+        return OptionalLong.empty();
     }
 
     /** Returns the offset of the first event at or after the LSN of an epoch, or of the message that ends there. */

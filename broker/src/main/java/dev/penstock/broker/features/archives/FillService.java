@@ -127,7 +127,11 @@ public final class FillService implements AutoCloseable {
             long bytes = archive.bytesOf(archive.covering(from, to));
             Fill fill = new Fill(
                     archive.newest().name().history(), from, to, until, bytes, ports.sealed(origin.access, stream));
-            return new FillCommand.BeginFill(stream, archive.numbering(), positions.earlierMicros(from), fill);
+            // An earlier event that was read late can have a time after the start, but no earlier commit has.
+            long earlierMicros = Math.min(
+                    positions.earlierMicros(from),
+                    start instanceof StartPosition.AtTime at ? at.micros() - 1 : Long.MAX_VALUE);
+            return new FillCommand.BeginFill(stream, archive.numbering(), earlierMicros, fill);
         } catch (IllegalArgumentException e) {
             throw new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
         } catch (IOException | AwsIdentity.Unavailable e) {

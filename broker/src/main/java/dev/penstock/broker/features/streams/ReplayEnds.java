@@ -7,19 +7,19 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.SourceCommits;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.events.Positions;
+import dev.penstock.broker.engine.events.Positions.Found;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StartPosition;
-import dev.penstock.storage.model.StreamState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the offset before which a replay ends. If no stored event is as late as the end, the source may be behind, so this waits
+ * Finds the offset before which a replay ends. If no stored commit is as late as the end, the source may be behind, so this waits
  * until the log has all earlier commits. That works only on the leader. Thread-safe, never blocks; futures complete exceptionally
  * with {@link Refused} only.
  */
@@ -30,13 +30,10 @@ public record ReplayEnds(AppliedState state, SourceCommits sources, ReaderPool r
 
     private static final long LOOK_MILLIS = 50;
 
-    /** @param isFinal false if events that belong before the offset may still arrive */
-    private record Found(long offset, boolean isFinal) {}
-
     /** Completes with a stored offset. */
     public CompletableFuture<Long> find(String stream, StartPosition until) {
         return look(stream, until)
-                .thenCompose(found -> found.isFinal || !sources.hasSource(stream)
+                .thenCompose(found -> found.isFinal() || !sources.hasSource(stream)
                         ? CompletableFuture.completedFuture(found)
                         : awaitSource(stream, until).thenCompose(stored -> look(stream, until)))
                 .thenApply(Found::offset);
@@ -45,9 +42,7 @@ public record ReplayEnds(AppliedState state, SourceCommits sources, ReaderPool r
     private CompletableFuture<Found> look(String name, StartPosition until) {
         return readers.read(() -> {
             try (MachineView view = state.openView()) {
-                StreamState stream = Streams.named(name, state, view);
-                long offset = Positions.uncached().inside(view, stream, until);
-                return new Found(offset, offset < stream.end() || !until.needsSearch());
+                return Positions.uncached().end(view, Streams.named(name, state, view), until);
             }
         });
     }

@@ -27,6 +27,7 @@ import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TimeSearch;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -47,9 +48,20 @@ class PositionsTest {
 
     private static final long NOW = 1_000_000_000_000L;
 
-    private record Stored(SourcePosition position, long micros, boolean isGap) {}
+    /** How far the time of an event that was read late can be ahead. It is more than the disorder of commit times. */
+    private static final int LAG_MICROS = 3_000_000;
 
-    /** A stream with random commits, trims, gaps and restores. */
+    private record Stored(SourcePosition position, long micros, Action action) {
+        boolean isGap() {
+            return action == Action.GAP;
+        }
+
+        boolean isCommitted() {
+            return action == Action.INSERT;
+        }
+    }
+
+    /** A stream with random commits, messages outside of transactions, trims, gaps and restores. */
     private static final class Past {
         final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
         final Positions positions =
@@ -62,6 +74,7 @@ class PositionsTest {
         long lsn = begun;
         long micros = 1_000;
         int restores;
+        boolean readsLate;
 
         Past(long seed, int level) {
             random = new Random(seed);
@@ -86,19 +99,27 @@ class PositionsTest {
         void append() {
             EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
             for (int i = random.nextInt(5); i >= 0; i--) {
-                if (random.nextBoolean() && last.epoch() == epoch) {
+                if (readsLate && random.nextInt(3) == 0) {
+                    add(batch, nextCommit(), readTime(), Action.MESSAGE);
+                } else if (random.nextBoolean()
+                        && last.epoch() == epoch
+                        && events.getLast().isCommitted()) {
                     add(
                             batch,
                             new SourcePosition(epoch, last.commitLsn(), last.ordinal() + 1),
                             events.get(events.size() - 1).micros,
-                            false);
+                            Action.INSERT);
                 } else {
-                    micros += random.nextInt(20);
+                    micros += random.nextInt(readsLate ? LAG_MICROS / 10 : 20);
                     // Commit times are not in the order of the WAL.
-                    add(batch, nextCommit(), micros - random.nextInt(30), false);
+                    add(batch, nextCommit(), micros - random.nextInt(30), Action.INSERT);
                 }
             }
             run(new Command.Append(1, BatchCodec.encode(batch.build())));
+        }
+
+        long readTime() {
+            return readsLate && random.nextBoolean() ? micros + random.nextInt(LAG_MICROS) : micros;
         }
 
         SourcePosition nextCommit() {
@@ -106,12 +127,16 @@ class PositionsTest {
             return new SourcePosition(epoch, new Lsn(lsn), 0);
         }
 
-        void add(EventBatch.Builder batch, SourcePosition position, long time, boolean isGap) {
-            batch.add(new ChangeEvent.Builder(
-                            position, isGap ? Action.GAP : Action.INSERT, isGap ? EventSubject.SOURCE : Events.ORDERS)
+        void add(EventBatch.Builder batch, SourcePosition position, long time, Action action) {
+            EventSubject subject = switch (action) {
+                case GAP -> EventSubject.SOURCE;
+                case MESSAGE -> EventSubject.message("heartbeat");
+                default -> Events.ORDERS;
+            };
+            batch.add(new ChangeEvent.Builder(position, action, subject)
                     .commitMicros(time)
                     .build());
-            events.add(new Stored(position, time, isGap));
+            events.add(new Stored(position, time, action));
             last = position;
         }
 
@@ -119,7 +144,7 @@ class PositionsTest {
         void gap() {
             SourcePosition previous = last;
             EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
-            add(batch, nextCommit(), micros, true);
+            add(batch, nextCommit(), readTime(), Action.GAP);
             run(new Command.StopSource(1, previous, "lost", BatchCodec.encode(batch.build())));
             begun = lsn += 8L * (random.nextInt(20) - 8);
             micros += 50;
@@ -143,12 +168,23 @@ class PositionsTest {
 
         /** Returns the offset of the gap's event instead, if one lies just before the event and is still stored. */
         long orGapBefore(long offset, MachineView view) {
-            boolean followsGap = offset > view.stream(1).orElseThrow().earliest() && events.get((int) offset - 1).isGap;
+            boolean followsGap = offset > view.stream(1).orElseThrow().earliest()
+                    && events.get((int) offset - 1).isGap();
             return followsGap ? offset - 1 : offset;
         }
 
         long startAtTime(long asked, MachineView view) {
-            return orGapBefore(firstWith(one -> one.micros >= asked), view);
+            return orGapBefore(atTime(asked), view);
+        }
+
+        /** Returns the first commit from the time on, or an event with such a time that lies after the commit before it. */
+        long atTime(long asked) {
+            int commit = (int) firstWith(one -> one.isCommitted() && one.micros >= asked);
+            int found = commit;
+            for (int i = commit - 1; i >= 0 && !events.get(i).isCommitted(); i--) {
+                found = events.get(i).micros >= asked ? i : found;
+            }
+            return found;
         }
 
         long startAtLsn(long asked, MachineView view) {
@@ -197,8 +233,13 @@ class PositionsTest {
     }
 
     private static void inRandomPasts(int level, BiConsumer<Past, MachineView> check) {
+        inRandomPasts(level, false, check);
+    }
+
+    private static void inRandomPasts(int level, boolean readsLate, BiConsumer<Past, MachineView> check) {
         for (long seed = 0; seed < 40; seed++) {
             Past past = new Past(seed, level);
+            past.readsLate = readsLate;
             for (int step = 0; step < 25; step++) {
                 try (MachineView view = past.log.openView()) {
                     check.accept(past, view);
@@ -241,6 +282,36 @@ class PositionsTest {
     }
 
     @Test
+    void shouldLetNoMessageOrGapThatWasReadLateDecideWhichCommitsLieBeforeATime() {
+        inRandomPasts(Feature.TRIMMED_TIMES.level(), true, (past, view) -> {
+            StreamState stream = view.stream(1).orElseThrow();
+            // The record of the deleted events includes those that were read late, so only a commit that is left can
+            // tell more.
+            long wholeAfter = past.events.stream()
+                    .skip(stream.earliest())
+                    .filter(Stored::isCommitted)
+                    .mapToLong(one -> one.micros + TimeSearch.DISORDER_MICROS)
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
+            for (int i = 0; i < 20; i++) {
+                long micros = past.random.nextLong(900, past.micros + LAG_MICROS);
+                Object found = past.resolve(view, time(micros));
+                boolean mayRefuse =
+                        micros <= wholeAfter && past.firstWith(one -> one.micros >= micros) < stream.earliest();
+                if (mayRefuse && found == ErrorCode.OFFSET_TRIMMED) {
+                    continue;
+                }
+                boolean isFinal = past.events.stream().anyMatch(one -> one.isCommitted() && one.micros >= micros);
+
+                assertThat(found).as("time %d", micros).isEqualTo(past.startAtTime(micros, view));
+                assertThat(past.positions.end(view, stream, time(micros)))
+                        .isEqualTo(new Positions.Found(past.atTime(micros), isFinal));
+                assertThat(past.positions.after(view, stream, time(micros))).isEqualTo(past.atTime(micros + 1));
+            }
+        });
+    }
+
+    @Test
     void shouldRefuseATimeRatherThanGuessWhereAnEarlierVersionHasTrimmed() {
         inRandomPasts(Feature.TRIMMED_TIMES.level() - 1, (past, view) -> {
             StreamState stream = view.stream(1).orElseThrow();
@@ -279,7 +350,7 @@ class PositionsTest {
             long from = past.random.nextLong(stream.earliest(), stream.end() + 1);
             long to = past.random.nextLong(from, stream.end() + 1);
             List<String> gaps = LongStream.range(from, to)
-                    .filter(offset -> past.events.get((int) offset).isGap)
+                    .filter(offset -> past.events.get((int) offset).isGap())
                     .mapToObj(offset -> Offsets.format(stream.shown(offset)))
                     .limit(5)
                     .toList();
@@ -292,7 +363,13 @@ class PositionsTest {
             if (from < stream.end()) {
                 assertThat(past.positions.warnings(view, stream, time(0), from, from))
                         .hasSize(
-                                from > 0 && from == stream.earliest() && past.events.get((int) from - 1).isGap ? 1 : 0);
+                                from > 0
+                                                && from == stream.earliest()
+                                                && past.events
+                                                        .get((int) from - 1)
+                                                        .isGap()
+                                        ? 1
+                                        : 0);
             }
         });
     }

@@ -63,9 +63,7 @@ public final class TableSearch {
 
     /** @param micros empty for the last transaction that the archive has */
     public ArchivedTable asOf(OptionalLong micros) throws IOException {
-        long to = micros.isPresent()
-                ? positions.resolve(new StartPosition.AtTime(micros.getAsLong() + 1, StartPosition.UNRESOLVED))
-                : positions.endOfTransactions();
+        long to = micros.isPresent() ? positions.firstCommitAt(micros.getAsLong() + 1) : positions.endOfTransactions();
         Predicate<StreamTables.Stored> isInEffect = stored -> stored.offset() < to
                 || (stored.offset() == to && stored.version().origin().micros() <= micros.orElse(Long.MAX_VALUE));
         int tableId = identify(to, isInEffect);

@@ -6,8 +6,12 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.types.postgres.connection.PostgresSettings;
 import dev.penstock.sinks.types.postgres.connection.PostgresSettings.Mode;
 import dev.penstock.sinks.types.postgres.connection.PostgresSettings.Option;
+import dev.penstock.sinks.types.postgres.connection.Session;
+import dev.penstock.sinks.types.postgres.tables.Position;
+import dev.penstock.storage.model.Action;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
@@ -93,6 +97,25 @@ class RestoreIT {
 
         assertThat(db.rows("orders")).isEmpty();
         assertThat(db.rows("visits")).containsExactly("(0)", "(1)");
+    }
+
+    @Test
+    void shouldNotEndTheReplayAtAMessageThatWasReadAfterTheRestore() throws Exception {
+        open(Mode.COPY);
+        send(LOST, 0, 0);
+        PostgresSettings settings = db.settings(db.server("postgres"), Mode.COPY);
+        Session session = new Session(settings);
+        session.begin();
+        Position position = new Position(session, settings, 2);
+
+        position.lock(new SinkBatch(events, generation, 1, restored(1, false), 0));
+        session.close();
+
+        assertThat(List.of(Action.MESSAGE, Action.GAP, Action.INSERT))
+                .map(action ->
+                        new SinkEvent(9, "id", action, "", "", Long.MAX_VALUE, new byte[0], new byte[0], new byte[0]))
+                .map(position::endsReplay)
+                .containsExactly(false, false, true);
     }
 
     @Test

@@ -286,7 +286,11 @@ public final class Position {
 
     /** Returns whether this is the last event of a replay, or a later one. */
     public boolean endsReplay(SinkEvent event) {
-        return event.offset() + 1 >= replaysBelow && event.commitMicros() > replaysUntilMicros;
+        // A gap or a message can have the time at which it was read, which says nothing about the commits after it.
+        boolean mayBeReadLate = event.action() == Action.MESSAGE || event.action() == Action.GAP;
+        boolean isLater =
+                mayBeReadLate ? replaysUntilMicros == Long.MIN_VALUE : event.commitMicros() > replaysUntilMicros;
+        return event.offset() + 1 >= replaysBelow && isLater;
     }
 
     private static long[] offsets(List<SinkEvent> events) {
