@@ -14236,6 +14236,8 @@ components:
           - active
           - paused
           - disabled
+          - finished
+          description: Only a webhook with an end can be `finished`.
         failing_since:
           type:
           - string
@@ -16472,6 +16474,8 @@ components:
           - active
           - paused
           - disabled
+          - finished
+          description: Only a webhook with an end can be `finished`.
         failing_since:
           type:
           - string

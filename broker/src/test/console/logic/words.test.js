@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {it} from 'node:test';
-import {can, groupStatus, showsDeadLetters} from '../../../main/resources/console/logic/consumers.js';
+import {can, destinationStatus, groupStatus, showsDeadLetters} from '../../../main/resources/console/logic/consumers.js';
 import {bytes, count, rate, seconds, UNKNOWN} from '../../../main/resources/console/logic/format.js';
 import {agreement, happenings, health} from '../../../main/resources/console/logic/health.js';
 import {allows} from '../../../main/resources/console/logic/scopes.js';
@@ -48,6 +48,13 @@ it('should warn of a backlog for which nobody asks', () => {
     const group = /** @type {Api.Group} */ ({delivery: 'pull', backlog: 5, activity});
     const words = ['10:00:30', '10:05:00'].map((time) => groupStatus(group, Date.parse(`2026-11-21T${time}Z`)).word);
     assert.deepEqual(words, ['Working', 'Nobody asks']);
+});
+
+it('should not call a group or a webhook with an end caught up', () => {
+    const group = /** @type {Api.Group} */ ({name: 'billing', backlog: 0, until: '0000000000000005'});
+    assert.equal(groupStatus(group, 0).word, 'At its end');
+    assert.equal(groupStatus({...group, state: 'finished'}, 0).word, 'Finished');
+    assert.equal(destinationStatus(/** @type {Api.Webhook} */ ({name: 'billing', state: 'finished'})).word, 'Finished');
 });
 
 it('should match the names in scopes as the server does', () => {

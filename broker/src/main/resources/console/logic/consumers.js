@@ -29,7 +29,7 @@ export const isAbout = ({name}, {subject, subject_kind: kind}) => subject === na
 const FAULTS = {
     webhook_disabled: 'Disabled', sink_disabled: 'Disabled', webhook_failing: 'Failing', sink_failing: 'Failing', sink_hanging: 'Hanging',
     sink_held: 'Held', sink_gap: 'Has a gap', sink_stale: 'Stale', sink_differs: 'Differs', messages_lost: 'Lost messages',
-    group_stalled: 'Stalled', work_stalled: 'Stalled',
+    group_stalled: 'Stalled', work_stalled: 'Stalled', group_finished: 'Finished',
 };
 
 /** @param {{name: string}} group @param {Api.Alert[]} alerts */
@@ -53,6 +53,7 @@ export function destinationStatus(destination, alerts = []) {
         [destination.state === 'paused', 'idle', 'Paused'],
         [destination.failing_since, 'bad', 'Failing'],
         [destination.dead_letters, 'warn', 'Dead letters'],
+        [destination.state === 'finished', 'idle', 'Finished'],
         [destination.delayed, 'warn', 'Retrying'],
         [copy?.stale, 'warn', 'Stale'],
         [copy?.filling, 'info', 'Filling'],
@@ -86,7 +87,7 @@ export function groupStatus(group, nowMillis, alerts = []) {
         return {tone: 'idle', word: 'Unknown'};
     }
     if (!waiting(group) && !group.in_flight) {
-        return {tone: 'good', word: 'Caught up'};
+        return group.until ? {tone: 'idle', word: 'At its end'} : {tone: 'good', word: 'Caught up'};
     }
     if (!activity || group.delivery !== 'pull' || activity.waiting_receives > 0 || group.in_flight) {
         return {tone: 'good', word: 'Working'};

@@ -39,7 +39,7 @@ public record WebhookInfo(@JsonValue ObjectNode json) {
         return json.path("warnings").valueStream().map(JsonNode::asText).toList();
     }
 
-    /** {@code active}, {@code paused} or {@code disabled}. */
+    /** {@code active}, {@code paused} or {@code disabled}; {@code finished} if it has an end, and nothing is left before it. */
     public String state() {
         return json.path("state").asText();
     }

@@ -76,6 +76,7 @@ public enum AlertCode {
     FILTER_FAILING(WARNING, Delay.NONE),
     WORK_STALLED(WARNING, Delay.RETRY),
     GROUP_STALLED(WARNING, Delay.NONE),
+    GROUP_FINISHED(WARNING, Delay.POLL),
     MESSAGES_WAITING(INFO, Delay.NONE),
     QUEUE_UNUSED(INFO, Delay.TRANSACTION),
     QUEUE_MISSING(WARNING, Delay.FAIL_OVER),
@@ -105,6 +106,8 @@ public enum AlertCode {
         RETRY(8_000),
         /** Longer than the usual transactions of an application. */
         TRANSACTION(30_000),
+        /** Longer than a group counts as polled after its last receive. */
+        POLL(90_000),
         WEEK(TimeUnit.DAYS.toMillis(7));
 
         private final long millis;

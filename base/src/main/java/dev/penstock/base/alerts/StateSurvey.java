@@ -186,6 +186,7 @@ public record StateSurvey(
      * @param waits whether it has not got past an event that has been due for {@link #WAITING_MILLIS}
      * @param sink empty unless the group is a sink's
      * @param unused empty unless the group is a queue that nobody sends to
+     * @param awaitedPast its end as clients know it, if it has finished and somebody still waits for its messages
      */
     public record Group(
             String name,
@@ -200,7 +201,8 @@ public record StateSurvey(
             Optional<Stall> stall,
             Optional<Sink> sink,
             Unsent unsent,
-            Optional<UnusedQueue> unused) {
+            Optional<UnusedQueue> unused,
+            OptionalLong awaitedPast) {
 
         public Group {
             missing = List.copyOf(missing);
@@ -221,6 +223,7 @@ public record StateSurvey(
                     || waits
                     || stall.isPresent()
                     || unused.isPresent()
+                    || awaitedPast.isPresent()
                     || sink.filter(Sink::hasSomethingToReport).isPresent();
         }
 

@@ -2,6 +2,7 @@ package dev.penstock.broker.node;
 
 import dev.penstock.base.alerts.Alert;
 import dev.penstock.base.ports.LeaderView.Leadership;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.health.NodeHealth;
@@ -184,7 +185,8 @@ final class NodeSamples {
                 described.group().losses().atMost(),
                 described.group().exhausted(),
                 described.group().deadLetters(),
-                missing(described));
+                missing(described),
+                GroupEnd.isReached(described.group()));
     }
 
     private int missing(GroupDescription described) {

@@ -250,6 +250,7 @@ final class NodeServices {
                 backfills.filterCheck()::publication,
                 new GroupStalls(groups, turn, OwnStatus::nowMillis)::of,
                 new UnusedQueues(groups.activities(), ports, turn, OwnStatus::nowMillis)::of,
+                groups.activities()::of,
                 new WorkSurveyor(
                         new SourceWork(
                                 () -> sources.toRead().stream()

@@ -11,6 +11,7 @@ import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.text.Offsets;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,8 @@ public final class GroupRules {
                         AlertCode.VALUES_WITHHELD, group -> !group.withheld().isEmpty(), GroupRules::withheld),
                 new GroupRule(AlertCode.FILTER_FAILING, Group::filterFails, GroupRules::filter),
                 new GroupRule(AlertCode.GROUP_STALLED, group -> group.stall().isPresent(), GroupRules::stalled),
+                new GroupRule(
+                        AlertCode.GROUP_FINISHED, group -> group.awaitedPast().isPresent(), GroupRules::finished),
                 new GroupRule(AlertCode.MESSAGES_WAITING, Group::waits, GroupRules::waiting),
                 new GroupRule(AlertCode.QUEUE_UNUSED, group -> group.unused().isPresent(), GroupRules::unused));
     }
@@ -156,6 +159,19 @@ public final class GroupRules {
                                 : " Its limit of " + Words.count(stall.usedLimit(), "message")
                                         + " in flight is used up."),
                 fix + "; `penstock groups messages " + group.name() + "` shows the messages and their errors.");
+    }
+
+    private static Finding finished(Group group) {
+        String end = Offsets.format(group.awaitedPast().orElseThrow());
+        boolean isPushed = group.sink().isPresent();
+        return new Finding(
+                AlertCode.GROUP_FINISHED,
+                group.subject(),
+                "The " + Words.called(group) + " has finished, because it ends before the offset " + end + ". "
+                        + (isPushed ? "Its endpoint gets" : "Consumers still poll it, but get") + " no later change.",
+                "To let it go on from there, run `penstock groups seek " + group.name() + " --at " + end
+                        + " --no-end`. If its work is done, "
+                        + (isPushed ? "pause or delete the webhook." : "stop its consumers."));
     }
 
     private static Finding waiting(Group group) {

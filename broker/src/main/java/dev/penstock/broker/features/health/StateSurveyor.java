@@ -10,7 +10,9 @@ import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.broker.engine.delivery.FilterFailures;
+import dev.penstock.broker.engine.delivery.GroupActivity;
 import dev.penstock.broker.engine.delivery.HeldEvent;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.groups.AcceptedLoss;
@@ -56,6 +58,9 @@ public final class StateSurveyor {
     private static final int REST_TIMES_WORK = 100;
     private static final long LONGEST_REST_MILLIS = 5_000;
 
+    /** A group counts as polled for this long after a receive. */
+    private static final long POLLED_MILLIS = 60_000;
+
     /**
      * What only the leader knows of a group or a backfill. On other nodes there is nothing.
      *
@@ -63,6 +68,7 @@ public final class StateSurveyor {
      * @param lacksFullIdentity by source and table
      * @param stalls by group id
      * @param unusedQueues by group id
+     * @param activity by the name of a group
      */
     public record LeaderKnowledge(
             BiFunction<GroupState, String, GroupNeeds> missing,
@@ -74,6 +80,7 @@ public final class StateSurveyor {
             Function<String, PublicationFacts> publications,
             BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls,
             BiFunction<MachineView, List<GroupState>, Map<Integer, UnusedQueue>> unusedQueues,
+            Function<String, GroupActivity> activity,
             WorkSurveyor work) {}
 
     private final AppliedState state;
@@ -192,11 +199,26 @@ public final class StateSurveyor {
                                     needs.hazards(),
                                     needs.hazards().isEmpty() ? Set.of() : AcceptedRisks.of(group.config()),
                                     unsent),
-                            Optional.ofNullable(unused.get(group.id())));
+                            Optional.ofNullable(unused.get(group.id())),
+                            awaitedPast(view, group, sinks.containsKey(group.name())));
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)
                 .sorted(Comparator.comparing(StateSurvey.Group::name))
                 .toList();
+    }
+
+    /** The endpoint of a webhook does not poll, so it counts as waiting until the webhook is paused. */
+    private OptionalLong awaitedPast(MachineView view, GroupState group, boolean isPushed) {
+        if (group.paused() || !GroupEnd.isReached(group)) {
+            return OptionalLong.empty();
+        }
+        GroupActivity activity = leader.activity.apply(group.name());
+        boolean isPolled =
+                activity.waitingReceives() > 0 || wallClock.millis() - activity.lastReceiveWallMillis() < POLLED_MILLIS;
+        return isPushed || isPolled
+                ? OptionalLong.of(
+                        view.numbering(group.streamId()).shown(group.config().endOffset()))
+                : OptionalLong.empty();
     }
 
     private Map<Integer, Long> recentFilterFailures(List<GroupState> groups, long now) {

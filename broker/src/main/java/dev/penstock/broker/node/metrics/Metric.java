@@ -155,6 +155,11 @@ enum Metric {
             Type.GAUGE,
             "Events that the filter selects and that were never delivered; an estimate if they are many.",
             "group"),
+    GROUP_FINISHED(
+            "penstock_group_finished",
+            Type.GAUGE,
+            "1 if the group has reached its end. It gets no later events, so its backlog stays 0.",
+            "group"),
     GROUP_IN_FLIGHT("penstock_group_in_flight_messages", Type.GAUGE, "Leased messages.", "group"),
     GROUP_DELAYED("penstock_group_delayed_messages", Type.GAUGE, "Messages that were released with a delay.", "group"),
     GROUP_READY(

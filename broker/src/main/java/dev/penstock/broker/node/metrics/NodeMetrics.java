@@ -444,6 +444,7 @@ public final class NodeMetrics implements AutoCloseable {
         rows(Metric.GROUP_MISSING, "group", shown, Samples.Group::name, Samples.Group::missing);
         rows(Metric.GROUP_DYING, "group", shown, Samples.Group::name, Samples.Group::exhausted);
         rows(Metric.GROUP_DEAD_LETTERS, "group", shown, Samples.Group::name, Samples.Group::deadLetters);
+        rows(Metric.GROUP_FINISHED, "group", shown, Samples.Group::name, group -> group.finished() ? 1 : 0);
         rows(Metric.GROUP_OLDEST, "group", shown, Samples.Group::name, Samples.Group::oldestUnsettledSeconds);
         return shown.stream().map(Samples.Group::name).toList();
     }

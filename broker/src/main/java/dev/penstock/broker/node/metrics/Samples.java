@@ -92,7 +92,8 @@ public record Samples(
             long lostAtMost,
             long exhausted,
             long deadLetters,
-            long missing) {}
+            long missing,
+            boolean finished) {}
 
     /**
      * @param refusals since start, by limit

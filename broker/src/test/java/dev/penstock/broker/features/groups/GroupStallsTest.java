@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** The alert for a group that finishes nothing, against the real delivery in simulated time. */
@@ -52,7 +53,8 @@ class GroupStallsTest extends OnOneGroup {
                 stall,
                 Optional.empty(),
                 Unsent.NONE,
-                Optional.empty());
+                Optional.empty(),
+                OptionalLong.empty());
         return GroupRules.all(cluster).stream()
                 .flatMap(rule -> rule.evaluate(cluster, List.of(group)))
                 .map(found -> found.summary().whole())

@@ -176,6 +176,7 @@ public final class Scenes {
                         "public.users", "hash", "it may be the hidden column pw", Optional.of("hash"), false));
             case FILTER_FAILING -> group(0, List.of(), 2, false, Optional.empty());
             case GROUP_STALLED -> stalled(new Stall(180_000, Stall.Cause.HANDLERS_FAIL, 12, true, 0));
+            case GROUP_FINISHED -> finished();
             case MESSAGES_WAITING -> group(0, List.of(), 0, true, Optional.empty());
             case QUEUE_UNUSED -> unused(new UnusedQueue("g", Optional.empty()));
             case WEBHOOK_DISABLED ->
@@ -290,7 +291,8 @@ public final class Scenes {
                 Optional.empty(),
                 Optional.empty(),
                 Unsent.NONE,
-                Optional.empty());
+                Optional.empty(),
+                OptionalLong.empty());
     }
 
     private static Scene atRisk() {
@@ -309,7 +311,8 @@ public final class Scenes {
                         Optional.empty(),
                         Optional.empty(),
                         new StateSurvey.Unsent(List.of(hazard), Set.of(), Optional.empty()),
-                        Optional.empty())));
+                        Optional.empty(),
+                        OptionalLong.empty())));
     }
 
     private static Scene group(
@@ -332,7 +335,8 @@ public final class Scenes {
                         Optional.empty(),
                         sink,
                         Unsent.NONE,
-                        Optional.empty())));
+                        Optional.empty(),
+                        OptionalLong.empty())));
     }
 
     private static Scene unused(UnusedQueue queue) {
@@ -350,7 +354,27 @@ public final class Scenes {
                         Optional.empty(),
                         Optional.empty(),
                         Unsent.NONE,
-                        Optional.of(queue))));
+                        Optional.of(queue),
+                        OptionalLong.empty())));
+    }
+
+    private static Scene finished() {
+        return new Scene()
+                .groups(List.of(new Group(
+                        "g",
+                        "shop",
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(),
+                        0,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Unsent.NONE,
+                        Optional.empty(),
+                        OptionalLong.of(5))));
     }
 
     private static Scene stalled(Stall stall) {
@@ -368,7 +392,8 @@ public final class Scenes {
                         Optional.of(stall),
                         Optional.empty(),
                         Unsent.NONE,
-                        Optional.empty())));
+                        Optional.empty(),
+                        OptionalLong.empty())));
     }
 
     private static Scene withheld(WithheldColumn column) {
@@ -386,7 +411,8 @@ public final class Scenes {
                         Optional.empty(),
                         Optional.empty(),
                         Unsent.NONE,
-                        Optional.empty())));
+                        Optional.empty(),
+                        OptionalLong.empty())));
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
@@ -418,7 +444,8 @@ public final class Scenes {
                         Optional.empty(),
                         sink,
                         Unsent.NONE,
-                        Optional.empty())));
+                        Optional.empty(),
+                        OptionalLong.empty())));
     }
 
     private static Scene backups(Scene well, long ageMillis, String failure, boolean covered) {

@@ -9,6 +9,7 @@ import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
 import dev.penstock.broker.features.groups.GroupWork;
@@ -66,6 +67,7 @@ class StateSurveyorTest {
                 source -> PublicationFacts.UNKNOWN,
                 (view, groups) -> Map.of(),
                 new UnusedQueues(served.groups.activities(), served.log, new LargeEventTurn(), () -> 0)::of,
+                served.groups.activities()::of,
                 new WorkSurveyor(
                         new SourceWork(Set::of, List::of),
                         new GroupWork(served.groups, new LargeEventTurn(), served.log::logTimeMillis),
@@ -118,6 +120,33 @@ class StateSurveyorTest {
         assertThat(survey(Clock.systemUTC()).groups())
                 .extracting(StateSurvey.Group::unused)
                 .containsExactly(Optional.of(new UnusedQueue("Orders", Optional.of("orders"))));
+    }
+
+    @Test
+    void shouldFindTheFinishedGroupsThatAreStillPolledAndTheFinishedWebhooks() {
+        StartPosition end = new StartPosition.Latest();
+        List.of("live", "polled", "left").forEach(name -> group(name, end));
+        List.of("hook", "live-hook").forEach(this::webhook);
+        for (String name : List.of("polled", "left", "hook")) {
+            served.groups.seek(name, end, new GroupEnd(0, end).stored(), false).join();
+        }
+        for (String name : List.of("live", "polled")) {
+            served.groups
+                    .receive(new ReceiveRequest(name, 1, 0, OptionalLong.empty(), 1 << 20))
+                    .join();
+        }
+        Instant polled =
+                Instant.ofEpochMilli(served.groups.activities().of("polled").lastReceiveWallMillis());
+
+        assertThat(awaitedAt(polled)).containsExactly("hook", "polled");
+        assertThat(awaitedAt(polled.plusSeconds(60))).containsExactly("hook");
+    }
+
+    private List<String> awaitedAt(Instant now) {
+        return survey(Clock.fixed(now, ZoneOffset.UTC)).groups().stream()
+                .filter(group -> group.awaitedPast().isPresent())
+                .map(StateSurvey.Group::name)
+                .toList();
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.delivery.HeldEvent;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.destinations.SinkDestinations;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
@@ -60,7 +61,11 @@ record Described(
     @Redact(WithoutWarnings.class)
     record Progress(
             @JsonUnwrapped KindMembers kind,
-            @Safe @Words({"active", "paused", "disabled"}) String state,
+
+            @Safe
+            @Doc("Only a webhook with an end can be `finished`.")
+            @Words({"active", "paused", "disabled", "finished"})
+            String state,
 
             @Safe @Doc("The time since which all batches have failed, if that is a minute or more.") @Nullable
             Instant failingSince,
@@ -189,7 +194,8 @@ record Described(
 
     Progress progress() {
         GroupState group = sink.group();
-        String state = !sink.disabled().isEmpty() ? "disabled" : group.paused() ? "paused" : "active";
+        String running = GroupEnd.isReached(group) ? "finished" : "active";
+        String state = !sink.disabled().isEmpty() ? "disabled" : group.paused() ? "paused" : running;
         // A held event waits for its next attempt, although it has no message in the group.
         long held = status.held().isPresent() && group.unsettledRows() == 0 ? Math.min(1, backlog) : 0;
         return new Progress(

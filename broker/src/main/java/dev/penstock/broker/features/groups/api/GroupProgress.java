@@ -117,12 +117,13 @@ record GroupProgress(
 
     static GroupProgress of(GroupDescription described, GroupNeeds missing, Activity activity) {
         GroupState group = described.group();
-
+        // The stored positions pass the events after the group's end, which it never gets.
+        long end = group.config().endOffset();
         OptionalLong oldest = described.oldestDeadLetterWallMillis();
         return new GroupProgress(
                 described.attributes(),
-                described.numbering().shown(described.lowWatermark()),
-                described.numbering().shown(group.readPosition()),
+                described.numbering().shown(Math.min(described.lowWatermark(), end)),
+                described.numbering().shown(Math.min(group.readPosition(), end)),
                 described.backlog(),
                 group.leased(),
                 group.delayed(),

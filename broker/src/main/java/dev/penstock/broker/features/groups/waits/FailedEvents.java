@@ -20,6 +20,17 @@ final class FailedEvents {
 
     /** Throws {@link Refused} with a text that any key may see. */
     static void requireNone(MachineView view, GroupState group, WaitCursor cursor) {
+        if (cursor.end() > group.config().endOffset()) {
+            String end = Offsets.format(
+                    view.numbering(group.streamId()).shown(group.config().endOffset()));
+            throw failed(
+                    group,
+                    "ends before the offset " + end
+                            + ", so it never gets the later events that this wait is for; penstock groups show "
+                            + group.name() + " says when it has finished, and penstock groups seek " + group.name()
+                            + " --at " + end
+                            + " --no-end then lets it go on");
+        }
         if (AcceptedLoss.lostSince(view, group) > 0) {
             throw failed(
                     group,

@@ -229,7 +229,9 @@ final class GroupWait {
         }
         // The mode rows passes over a version of a row when the log has a newer one, which then takes its place.
         return at.stage() == Stage.GROUP && group.config().mode() == GroupConfig.Mode.ROWS
-                ? at.at(Stage.NEWER_VERSIONS, stream.end())
+                ? at.at(
+                        Stage.NEWER_VERSIONS,
+                        Math.max(at.end(), Math.min(stream.end(), group.config().endOffset())))
                 : at;
     }
 

@@ -78,7 +78,7 @@ public final class GroupWaits implements AutoCloseable {
 
     /**
      * Waits until the group has finished everything that was committed before this call. The future fails with a {@link Refused}, whose code
-     * is {@link ErrorCode#WAIT_FAILED} if a message is dead or lost. Cancelling it ends the wait.
+     * is {@link ErrorCode#WAIT_FAILED} if a message is dead or lost, or lies beyond the group's end. Cancelling it ends the wait.
      */
     public CompletableFuture<Result> await(String group, long timeoutMillis) {
         return await(group, timeoutMillis, Optional.empty(), Optional.empty());

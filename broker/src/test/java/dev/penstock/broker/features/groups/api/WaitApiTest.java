@@ -7,6 +7,7 @@ import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.SourceCommits;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.engine.tasks.LeaderSteps;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.groups.waits.GroupWaits;
@@ -15,6 +16,8 @@ import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +83,29 @@ class WaitApiTest extends OnTestNode {
         }
 
         assertThat(post(200, "/v1/groups/x/wait", "").get("offset").asInt()).isEqualTo(40);
+    }
+
+    @Test
+    void shouldNotSayThatAGroupHasFinishedTheEventsAfterItsEnd() throws IOException {
+        node.groups.insert(2);
+        create("x", "");
+        TaggedFields end = new GroupEnd(2, new StartPosition.Latest()).stored();
+        node.groups.service.seek("x", new StartPosition.Earliest(), end, false).join();
+        finish("x", 2);
+        assertThat(check("x")).isEqualTo("finished");
+
+        node.groups.insert(3);
+        assertThat(node.groups.receive("x", 1).deliveries()).isEmpty();
+
+        assertThat(Json.trustedObject(client.call("GET", "/v1/groups/x", TestNode.ADMIN, "")
+                                .body())
+                        .get("floor")
+                        .asInt())
+                .isEqualTo(2);
+        assertThat(check("x")).startsWith("WAIT_FAILED").contains("x --at 0000000000000002 --no-end");
+        post(200, "/v1/groups/x/seek", "{'to':{'offset':'2'},'until':null}");
+        finish("x", 3);
+        assertThat(check("x")).isEqualTo("finished");
     }
 
     @Test
