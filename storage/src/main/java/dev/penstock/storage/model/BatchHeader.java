@@ -24,6 +24,10 @@ public record BatchHeader(
         long maxCommitMicros,
         List<EventSubject> subjects,
         int groupId) {
+
+    /** In an archive and in a filled stream, this stands for the group of a backfill's rows. No group has this id. */
+    public static final int ARCHIVED_GROUP = Integer.MAX_VALUE;
+
     public BatchHeader {
         subjects = List.copyOf(subjects);
     }

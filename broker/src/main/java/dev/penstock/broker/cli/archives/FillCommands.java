@@ -109,6 +109,9 @@ final class FillCommands {
             } else {
                 print(session, List.of(fill));
                 session.err().println("next: penstock groups create NAME --stream " + fill.stream() + " --at earliest");
+                session.err()
+                        .println(
+                                "note: a copy of a table also gets the rows of the archive's own backfills, but a group does not");
             }
         }
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * decides; an event on which it fails matches. In
  * mode rows no deletion and no truncate is wanted. Messages to queues are their queues' own: a group over changes gets them only
  * if it names the action. A queue that is sent to gets the messages of its own name, and gaps. The rows of
- * a backfill for one group match only the filter {@linkplain #of of} that group. A schema event needs its action named, and
+ * a backfill for one group match only the filter {@linkplain #of of} that group, and in a filled stream that of a copy. A schema event needs its action named, and
  * passes every expression. A derived table needs its name in {@code tables}. Nothing matches from the end of a group on.
  */
 public final class GroupFilter {
@@ -55,6 +55,7 @@ public final class GroupFilter {
     private final Set<Action> actions;
     private final boolean namesMessages;
     private final boolean namesSchema;
+    private final boolean isCopy;
 
     private final @Nullable Where where;
     private final @Nullable Removals removals;
@@ -77,6 +78,7 @@ public final class GroupFilter {
             Set<Action> actions,
             boolean namesMessages,
             boolean namesSchema,
+            boolean isCopy,
             @Nullable Where where,
             String expression,
             @Nullable GroupState queue,
@@ -88,6 +90,7 @@ public final class GroupFilter {
         this.actions = actions;
         this.namesMessages = namesMessages;
         this.namesSchema = namesSchema;
+        this.isCopy = isCopy;
         this.where = where;
         this.expression = expression;
         this.queue = queue;
@@ -104,6 +107,7 @@ public final class GroupFilter {
         this.actions = plain.actions;
         this.namesMessages = plain.namesMessages;
         this.namesSchema = plain.namesSchema;
+        this.isCopy = plain.isCopy;
         this.where = plain.where;
         this.expression = expression;
         this.queue = plain.queue;
@@ -119,6 +123,7 @@ public final class GroupFilter {
                         EnumSet.allOf(Action.class),
                         true,
                         true,
+                        false,
                         null,
                         "",
                         null,
@@ -129,6 +134,7 @@ public final class GroupFilter {
                         new FilterNames(List.of()),
                         EnumSet.of(Action.MESSAGE),
                         true,
+                        false,
                         false,
                         null,
                         "",
@@ -218,7 +224,17 @@ public final class GroupFilter {
             actions.add(Action.SCHEMA);
         }
         Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
-        return new GroupFilter(names, actions, namesMessages, namesSchema, where, filter.where(), null, groupId, false);
+        return new GroupFilter(
+                names,
+                actions,
+                namesMessages,
+                namesSchema,
+                followsMigrations && groupId != 0,
+                where,
+                filter.where(),
+                null,
+                groupId,
+                false);
     }
 
     /** Returns this filter for choosing among the events that another one has selected. */
@@ -290,12 +306,22 @@ public final class GroupFilter {
     public boolean[] subjects(BatchHeader header, StreamNames stream, long baseOffset) {
         List<EventSubject> subjects = header.subjects();
         boolean[] wanted = new boolean[subjects.size()];
-        boolean isOut = baseOffset >= endOffset || (header.groupId() != 0 && header.groupId() != groupId);
         for (int i = 0; i < wanted.length; i++) {
             wanted[i] = selectsAll
-                    || (!isOut && wants(subjects.get(i), stream, baseOffset, baseOffset + header.eventCount()));
+                    || (baseOffset < endOffset
+                            && isRecipient(header, subjects.get(i))
+                            && wants(subjects.get(i), stream, baseOffset, baseOffset + header.eventCount()));
         }
         return wanted;
+    }
+
+    /** A filled stream can have no backfill of its own, so a copy takes the archived ones. A row with a key can come twice without harm. */
+    private boolean isRecipient(BatchHeader header, EventSubject subject) {
+        return header.groupId() == 0
+                || header.groupId() == groupId
+                || (header.groupId() == BatchHeader.ARCHIVED_GROUP
+                        && isCopy
+                        && !subject.keyColumns().isEmpty());
     }
 
     /** Whether the batch has events that match, or it would take long to find out. */

@@ -5,6 +5,7 @@ import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.FilterResult;
+import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -44,6 +45,7 @@ final class GroupVerdicts {
         // These verdicts depend on the group's name, id or end.
         if (group.config().queue().isPresent()
                 || event.batch().header().groupId() == group.id()
+                || event.batch().header().groupId() == BatchHeader.ARCHIVED_GROUP
                 || event.offset() >= group.config().endOffset()) {
             return Optional.of(own(group));
         }
