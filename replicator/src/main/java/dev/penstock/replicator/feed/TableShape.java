@@ -3,9 +3,11 @@ package dev.penstock.replicator.feed;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +20,7 @@ import java.util.function.Predicate;
  * @param files digest of the files of the table or its partitions; 0 while they have their first ones
  * @param partitions those of all levels, by rising oid
  * @param attributes all that the table ever had, by rising number
+ * @param traits as far as the table itself shows them
  */
 public record TableShape(
         int oid,
@@ -35,7 +38,8 @@ public record TableShape(
         long estimatedRows,
         long files,
         List<Partition> partitions,
-        List<Attribute> attributes) {
+        List<Attribute> attributes,
+        Set<TableTrait> traits) {
 
     public static final Comparator<TableShape> BY_NAME =
             Comparator.comparing((TableShape table) -> table.name.schema()).thenComparing(table -> table.name.table());
@@ -98,6 +102,7 @@ public record TableShape(
         ancestors = List.copyOf(ancestors);
         partitions = List.copyOf(partitions);
         attributes = List.copyOf(attributes);
+        traits = Set.copyOf(traits);
     }
 
     public boolean isTable() {

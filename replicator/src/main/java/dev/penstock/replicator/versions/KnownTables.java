@@ -2,6 +2,7 @@ package dev.penstock.replicator.versions;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ final class KnownTables {
     }
 
     private final String systemId;
-    private final BooleanSupplier mayLeaveOutOfOrder;
+    private final Predicate<Feature> isSupported;
     private final Map<Integer, TableVersion> current = new TreeMap<>();
 
     /** The newest preview of each table. */
@@ -53,9 +53,9 @@ final class KnownTables {
 
     private int lastNumber;
 
-    /** @param mayLeaveOutOfOrder tells whether the cluster can store a version that leaves columns out of the order */
-    KnownTables(String systemId, StreamTables stored, BooleanSupplier mayLeaveOutOfOrder) {
-        this.mayLeaveOutOfOrder = mayLeaveOutOfOrder;
+    /** @param isSupported tells what the cluster can store in a version */
+    KnownTables(String systemId, StreamTables stored, Predicate<Feature> isSupported) {
+        this.isSupported = isSupported;
         this.systemId = systemId;
         stored.all().forEach(one -> add(one.version()));
     }
@@ -133,8 +133,9 @@ final class KnownTables {
                                 last,
                                 lastNumber + 1,
                                 catalog,
-                                truncatedBy.getOrDefault(seen.relation().oid(), 0))
-                        .make(tableId, replaces, mayLeaveOutOfOrder));
+                                truncatedBy.getOrDefault(seen.relation().oid(), 0),
+                                isSupported)
+                        .make(tableId, replaces));
     }
 
     /** Returns a preview of the table if the catalog has names for it that no version has yet. */

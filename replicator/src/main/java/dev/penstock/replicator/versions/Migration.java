@@ -24,7 +24,7 @@ record Migration(Optional<TableVersion> before, TableVersion after) {
         return before.filter(was -> was.origin().catalog() == after.origin().catalog()
                         && was.origin().attributes().equals(after.origin().attributes())
                         && hasSamePartitions(was.origin(), after.origin())
-                        && was.origin().terms().equals(after.origin().terms())
+                        && was.origin().terms().lasting().equals(after.origin().terms())
                         && was.equals(NextVersion.copy(after, was.number(), after.state(), was.origin())))
                 .isEmpty();
     }

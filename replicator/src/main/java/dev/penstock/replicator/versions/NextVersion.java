@@ -6,6 +6,7 @@ import dev.penstock.replicator.feed.TableShape.Attribute;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.versions.ColumnIdentities.Identity;
 import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableColumn.OldRows;
@@ -17,7 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Makes a table's version of a sighting and of its last version. Pure. */
@@ -37,9 +38,17 @@ final class NextVersion {
 
     private final TableOrigin lastOrigin;
     private final TableOrigin.Terms terms;
+    private final Predicate<Feature> isSupported;
 
     /** @param truncatedBy the transaction of the last truncate that the stream has sent for the table, or 0 */
-    NextVersion(Sighting seen, Optional<TableVersion> last, int number, long catalog, int truncatedBy) {
+    NextVersion(
+            Sighting seen,
+            Optional<TableVersion> last,
+            int number,
+            long catalog,
+            int truncatedBy,
+            Predicate<Feature> isSupported) {
+        this.isSupported = isSupported;
         this.truncatedBy = truncatedBy;
         this.seen = seen;
         this.last = last;
@@ -47,7 +56,8 @@ final class NextVersion {
         this.catalog = catalog;
         this.comparable = last.filter(version -> version.origin().catalog() == catalog);
         this.lastOrigin = comparable.map(TableVersion::origin).orElse(TableOrigin.NONE);
-        this.terms = seen.terms(lastOrigin.terms());
+        this.terms = seen.terms(lastOrigin.terms())
+                .withTraits(isSupported.test(Feature.TABLE_TRAITS) ? Traits.of(seen, comparable) : Set.of());
     }
 
     static TableVersion dropped(TableVersion last, int number, Lsn lsn, long micros) {
@@ -91,7 +101,7 @@ final class NextVersion {
                 origin);
     }
 
-    TableVersion make(int tableId, List<Integer> replaces, BooleanSupplier mayLeaveOutOfOrder) {
+    TableVersion make(int tableId, List<Integer> replaces) {
         if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
             // The catalog has columns that a list of the publication has kept from readers.
             return copy(
@@ -107,7 +117,8 @@ final class NextVersion {
                                     lastOrigin.terms().composites(),
                                     lastOrigin.terms().wholes(),
                                     lastOrigin.terms().attachedBy(),
-                                    last.get().leftOutOfOrder())));
+                                    last.get().leftOutOfOrder(),
+                                    Set.of())));
         }
         Relation relation = seen.relation();
         List<TableColumn> before = last.map(TableVersion::columns).orElse(List.of());
@@ -143,7 +154,7 @@ final class NextVersion {
                 replaces,
                 origin(identities, idBase, settled, terms));
         List<String> leftOut = leftOutOfOrder(version, identities);
-        return leftOut.isEmpty() || !mayLeaveOutOfOrder.getAsBoolean()
+        return leftOut.isEmpty() || !isSupported.test(Feature.COARSE_ORDER)
                 ? version
                 : copy(
                         version,

@@ -10,7 +10,6 @@ import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.model.EventSubject;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableName;
@@ -59,7 +58,7 @@ public final class TableVersions {
     public TableVersions(ReplicatedLog log, SourceSession session, BatchAssembler batches, String systemId) {
         this.session = session;
         this.batches = batches;
-        this.known = new KnownTables(systemId, log.tables(), () -> Feature.COARSE_ORDER.isIn(log.featureLevel()));
+        this.known = new KnownTables(systemId, log.tables(), feature -> feature.isIn(log.featureLevel()));
     }
 
     /** Returns the number of the newest version that was made, which the log may not have yet. */

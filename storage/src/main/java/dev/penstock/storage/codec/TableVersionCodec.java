@@ -6,9 +6,11 @@ import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -27,6 +29,7 @@ public final class TableVersionCodec {
     private static final int HAS_TERMS = 2;
     private static final int HAS_ATTACHMENTS = 4;
     private static final int HAS_COARSE_ORDER = 8;
+    private static final int HAS_TRAITS = 16;
 
     private TableVersionCodec() {}
 
@@ -131,7 +134,8 @@ public final class TableVersionCodec {
                 .u8((origin.mayLackColumns() ? LACKS_COLUMNS : 0)
                         | (hasTerms ? HAS_TERMS : 0)
                         | (terms.attachedBy() == 0 ? 0 : HAS_ATTACHMENTS)
-                        | (terms.leftOutOfOrder().isEmpty() ? 0 : HAS_COARSE_ORDER))
+                        | (terms.leftOutOfOrder().isEmpty() ? 0 : HAS_COARSE_ORDER)
+                        | (terms.traits().isEmpty() ? 0 : HAS_TRAITS))
                 .varint(origin.idBase());
         out.i64(origin.files()).i64(origin.alterations());
         writeList(out, origin.partitions().oids(), out::i32);
@@ -147,6 +151,9 @@ public final class TableVersionCodec {
         if (!terms.leftOutOfOrder().isEmpty()) {
             ModelCodec.writeTexts(out, terms.leftOutOfOrder());
         }
+        if (!terms.traits().isEmpty()) {
+            writeList(out, List.copyOf(terms.traits()), trait -> out.u8(trait.code()));
+        }
     }
 
     private static TableOrigin readOrigin(ByteReader in) {
@@ -158,8 +165,8 @@ public final class TableVersionCodec {
         List<List<Integer>> attributes =
                 in.list("attributes", 1, () -> in.list("attribute numbers", 1, () -> readNumber(in)));
         int lastAttribute = readNumber(in);
-        int flags =
-                in.bounded("the flags of an origin", LACKS_COLUMNS | HAS_TERMS | HAS_ATTACHMENTS | HAS_COARSE_ORDER);
+        int flags = in.bounded(
+                "the flags of an origin", LACKS_COLUMNS | HAS_TERMS | HAS_ATTACHMENTS | HAS_COARSE_ORDER | HAS_TRAITS);
         return new TableOrigin(
                 lsn,
                 micros,
@@ -187,7 +194,10 @@ public final class TableVersionCodec {
                 composites,
                 readNumber(in),
                 (flags & HAS_ATTACHMENTS) == 0 ? 0 : in.i32(),
-                (flags & HAS_COARSE_ORDER) == 0 ? List.of() : ModelCodec.readTexts(in));
+                (flags & HAS_COARSE_ORDER) == 0 ? List.of() : ModelCodec.readTexts(in),
+                (flags & HAS_TRAITS) == 0
+                        ? Set.of()
+                        : Set.copyOf(in.list("traits", 1, () -> in.coded("trait of a table", TableTrait.values()))));
     }
 
     private static void writeName(ByteWriter out, TableName name) {

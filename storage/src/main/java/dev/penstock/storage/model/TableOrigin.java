@@ -4,7 +4,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Where a version of a table stands in Postgres. The replicator needs it to make the next version. Others use only the LSN, the time and
@@ -67,7 +69,12 @@ public record TableOrigin(
      *     different texts. Ordered groups ignore these columns.
      */
     public record Terms(
-            long membership, Map<Integer, Long> composites, int wholes, int attachedBy, List<String> leftOutOfOrder) {
+            long membership,
+            Map<Integer, Long> composites,
+            int wholes,
+            int attachedBy,
+            List<String> leftOutOfOrder,
+            Set<TableTrait> traits) {
         public static final Terms UNKNOWN = new Terms(0, Map.of(), 0, 0);
         public static final long UNPUBLISHED = -1;
 
@@ -77,14 +84,26 @@ public record TableOrigin(
         public Terms {
             composites = Collections.unmodifiableMap(new TreeMap<>(composites));
             leftOutOfOrder = List.copyOf(leftOutOfOrder);
+            traits = Collections.unmodifiableSet(new TreeSet<>(traits));
         }
 
         public Terms(long membership, Map<Integer, Long> composites, int wholes, int attachedBy) {
-            this(membership, composites, wholes, attachedBy, List.of());
+            this(membership, composites, wholes, attachedBy, List.of(), Set.of());
         }
 
         public Terms leavingOutOfOrder(List<String> columns) {
-            return new Terms(membership, composites, wholes, attachedBy, columns);
+            return new Terms(membership, composites, wholes, attachedBy, columns, traits);
+        }
+
+        public Terms withTraits(Set<TableTrait> others) {
+            return new Terms(membership, composites, wholes, attachedBy, leftOutOfOrder, others);
+        }
+
+        /** Returns these terms without what holds only at the beginning of their version. */
+        public Terms lasting() {
+            Set<TableTrait> lasting = new TreeSet<>(traits);
+            lasting.remove(TableTrait.BEGINS_EMPTY);
+            return withTraits(lasting);
         }
     }
 

@@ -129,6 +129,10 @@ public record TableVersion(
         return origin.terms().leftOutOfOrder();
     }
 
+    public boolean has(TableTrait trait) {
+        return origin.terms().traits().contains(trait);
+    }
+
     /** Returns whether each name of a table or a column means the same in another version of this table. */
     public boolean hasSameNames(TableVersion other) {
         return name.equals(other.name)

@@ -19,7 +19,7 @@ class RowHashesTest extends OnOrderedGroup {
 
     private EventSubject users(int number, String... leftOut) {
         List<String> key = List.of("shop", "name");
-        TableOrigin.Terms terms = new TableOrigin.Terms(1, Map.of(), 0, 0, List.of(leftOut));
+        TableOrigin.Terms terms = new TableOrigin.Terms(1, Map.of(), 0, 0).leavingOutOfOrder(List.of(leftOut));
         TableVersion version = new TableVersion(
                 number,
                 1,

@@ -28,13 +28,13 @@ final class EmptyPartitions {
     boolean includes(int oid) throws SQLException {
         Boolean isEmpty = found.get(oid);
         if (isEmpty == null) {
-            isEmpty = ask(oid);
+            isEmpty = isEmptyNow(oid);
             found.put(oid, isEmpty);
         }
         return isEmpty;
     }
 
-    private boolean ask(int oid) throws SQLException {
+    boolean isEmptyNow(int oid) throws SQLException {
         try {
             return !Queries.list(connection, IF_EMPTY, row -> true, Integer.toUnsignedLong(oid))
                     .isEmpty();

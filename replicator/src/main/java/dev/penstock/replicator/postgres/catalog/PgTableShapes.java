@@ -10,6 +10,7 @@ import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,13 @@ public final class PgTableShapes {
             """;
 
     private static final Pattern FILTERED_ATTRIBUTE = Pattern.compile(":varattno (\\d+)");
+
+    /** In the order of the letters in the column {@code actions}. */
+    private static final List<TableTrait> LEFT_OUT_ACTIONS =
+            List.of(TableTrait.NO_INSERTS, TableTrait.NO_UPDATES, TableTrait.NO_DELETES, TableTrait.NO_TRUNCATES);
+
+    /** Each costs a round trip. The other new partitions of one view count as filled. */
+    private static final int MOST_NEW_PARTITIONS = 32;
 
     /** The tables for which a description looks for {@link EmptyPartitions}. */
     public enum Sizes {
@@ -74,7 +83,7 @@ public final class PgTableShapes {
     }
 
     public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SQLException {
-        return read(sql().asked, oids, announced);
+        return read(sql().asked, oids, announced, 0);
     }
 
     public Optional<TableShape> table(int oid) throws SQLException {
@@ -118,15 +127,21 @@ public final class PgTableShapes {
 
     /** Returns the tables that the publication lists, their partitions, and these others. */
     public CatalogView published(Set<Integer> others) throws SQLException {
-        return read(sql().publishedOrAsked, others, List.of());
+        return read(sql().publishedOrAsked, others, List.of(), 0);
     }
 
+    /** @param others the tables that are known. If there are some, the view tells which new partitions are empty. */
     public Optional<CatalogView> published(Set<Integer> others, boolean onlyIfAltered) throws SQLException {
         boolean altered = digest.hasChanged(sql().digest, publication, Queries.array(Set.of()));
-        return altered || !onlyIfAltered ? Optional.of(published(others)) : Optional.empty();
+        return altered || !onlyIfAltered
+                ? Optional.of(
+                        read(sql().publishedOrAsked, others, List.of(), others.isEmpty() ? 0 : MOST_NEW_PARTITIONS))
+                : Optional.empty();
     }
 
-    private CatalogView read(String query, Set<Integer> oids, List<Relation.Column> announced) throws SQLException {
+    /** @param mostNew how many partitions that are not among the oids may be asked whether they are empty */
+    private CatalogView read(String query, Set<Integer> oids, List<Relation.Column> announced, int mostNew)
+            throws SQLException {
         try (PreparedStatement statement = prepare(query, oids);
                 ResultSet row = statement.executeQuery()) {
             row.next();
@@ -135,9 +150,13 @@ public final class PgTableShapes {
             long micros = row.getLong("micros");
             int database = (int) row.getLong("database");
             Map<Integer, TableShape> tables = new TreeMap<>();
+            int left = mostNew;
             do {
                 if (row.getObject("oid") != null) {
-                    TableShape table = table(row);
+                    int oid = (int) row.getLong("oid");
+                    boolean asksSize = left > 0 && !oids.contains(oid) && mayBeEmptyPartition(row);
+                    left -= asksSize ? 1 : 0;
+                    TableShape table = table(row, asksSize && empty.isEmptyNow(oid));
                     tables.put(table.oid(), table);
                 }
             } while (row.next());
@@ -150,7 +169,11 @@ public final class PgTableShapes {
         }
     }
 
-    private TableShape table(ResultSet row) throws SQLException {
+    private static boolean mayBeEmptyPartition(ResultSet row) throws SQLException {
+        return row.getBoolean("relispartition") && row.getBoolean("published") && row.getLong("tuples") <= 0;
+    }
+
+    private TableShape table(ResultSet row, boolean isEmpty) throws SQLException {
         Relation.Identity identity = switch (row.getString("relreplident")) {
             case "f" -> Relation.Identity.FULL;
             case "i" -> Relation.Identity.INDEX;
@@ -176,7 +199,29 @@ public final class PgTableShapes {
                 row.getLong("tuples"),
                 row.getLong("files"),
                 partitions(row),
-                attributes);
+                attributes,
+                traits(row, isEmpty));
+    }
+
+    private static Set<TableTrait> traits(ResultSet row, boolean isEmpty) throws SQLException {
+        Set<TableTrait> traits = EnumSet.noneOf(TableTrait.class);
+        String actions = Objects.toString(row.getString("actions"), "");
+        IntStream.range(0, actions.length())
+                .filter(i -> actions.charAt(i) == 'f')
+                .forEach(i -> traits.add(LEFT_OUT_ACTIONS.get(i)));
+        if (row.getString("qual") != null) {
+            traits.add(TableTrait.ROW_FILTER);
+        }
+        if (row.getBoolean("has_unlogged") || row.getBoolean("has_children")) {
+            traits.add(TableTrait.UNSENT_PARTS);
+        }
+        if (row.getBoolean("of_root")) {
+            traits.add(TableTrait.WHOLE_ROOT);
+        }
+        if (isEmpty) {
+            traits.add(TableTrait.BEGINS_EMPTY);
+        }
+        return traits;
     }
 
     private static TableShape.Membership membership(ResultSet row, List<TableShape.Attribute> attributes)

@@ -75,7 +75,7 @@ public final class TableShapeSql {
                    (select cast(oid as bigint) from pg_database where datname = current_database()) as database, shape.*
             from (select) once left join wanted on true left join lateral (
                 select cast(c.oid as bigint) as oid, c.relreplident, c.relkind, c.relpersistence = 'u' as unlogged, c.relispartition,
-                    sent.terms, sent.published, list.qual, coalesce(leaves.tuples, -1) as tuples,
+                    sent.terms, sent.published, sent.actions, sent.of_root, leaves.has_unlogged, list.qual, coalesce(leaves.tuples, -1) as tuples,
                     c.relkind = 'r' and exists (select from pg_inherits where inhparent = c.oid) as has_children,
                     (select count(*) from pg_index where c.relispartition and indisprimary
                         and indrelid = any (cast(ancestors.ancestor_oids as oid[]))) as keyed_ancestors,
@@ -95,9 +95,11 @@ public final class TableShapeSql {
                     select 1 + abs(cast(hashtext(concat(p.actions, coalesce(entries.oldest, p.oid), ':',
                             case when list.qual is not null then list.oid end, entries.attachments)) as bigint)) as terms,
                         case when not p.pubviaroot then c.relkind = 'r'
-                            when p.puballtables then not c.relispartition else not entries.of_ancestor end as published
+                            when p.puballtables then not c.relispartition else not entries.of_ancestor end as published,
+                        p.actions, c.relispartition and (p.puballtables or entries.of_root) as of_root
                     from publication p, lateral (
                         select min(entry) as oldest, bool_or(line.oid <> c.oid) as of_ancestor,
+                            bool_or(c.relispartition and line.oid = pg_partition_root(c.oid)) as of_root,
                             case when bool_and(line.oid <> c.oid) then array(select xmin from pg_inherits
                                 where inhrelid = any (array(select relid from pg_partition_ancestors(c.oid))) order by inhrelid) end as attachments
                         from (select c.oid union select relid from pg_partition_ancestors(c.oid) where c.relispartition) line(oid),
@@ -116,6 +118,8 @@ public final class TableShapeSql {
                     select array_agg(oid) as oids, cast(sum(cast(file as bigint) - cast(oid as bigint)) as bigint) as files,
                         cast(sum((select reltuples from pg_class where oid = leaf.oid and reltuples >= 0)) as bigint) as tuples,
                            array(select cast(oid as bigint) from down where oid <> c.oid order by 1) as partitions,
+                           exists (select from down where oid <> c.oid and (
+                               select relkind = 'f' or relkind = 'r' and relpersistence <> 'p' from pg_class where oid = down.oid)) as has_unlogged,
                            array(select (select case when relfilenode = oid then 0
                                                      when relfilenode <> 0 then cast(cast(xmin as text) as bigint) end
                                          from pg_class where oid = down.oid)

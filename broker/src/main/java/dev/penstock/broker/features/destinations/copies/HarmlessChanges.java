@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Lists the changes after which a copy is known to be as right as before. All others make it stale. Pure. */
-final class HarmlessChanges {
+public final class HarmlessChanges {
     /** After these, a row with a key is still where it was. */
     private static final Set<TableChange.Kind> KEEP_PLACES = EnumSet.of(
             TableChange.Kind.COLUMN_ADDED,
@@ -60,11 +60,9 @@ final class HarmlessChanges {
         boolean alters = plan.traits().hasColumns();
         Optional<TableColumn> now = migration.after().column(change.column());
         return switch (change.kind()) {
-            case NULLABILITY_CHANGED, REPLICA_IDENTITY_CHANGED, ANCESTORS_CHANGED -> true;
             case COLUMN_DROPPED, COLUMN_RENAMED, KEY_CHANGED -> alters;
             case TABLE_RENAMED ->
                 (alters || plan.isPart(migration.after())) && plan.selectsAlike(migration.before(), migration.after());
-            case LABELS_CHANGED -> !migration.rewritesValues();
             case COLUMN_ADDED ->
                 switch (now.orElseThrow().oldRows().kind()) {
                     case NULL ->
@@ -74,6 +72,16 @@ final class HarmlessChanges {
                     case VALUE -> alters;
                     case UNKNOWN -> false;
                 };
+            default -> keepsRows(change, migration);
+        };
+    }
+
+    /** Returns whether a change leaves all rows as they are, with their names and values. */
+    public static boolean keepsRows(TableChange change, Migration migration) {
+        Optional<TableColumn> now = migration.after().column(change.column());
+        return switch (change.kind()) {
+            case NULLABILITY_CHANGED, REPLICA_IDENTITY_CHANGED, ANCESTORS_CHANGED -> true;
+            case LABELS_CHANGED -> !migration.rewritesValues();
             case TYPE_CHANGED ->
                 migration
                         .before()

@@ -1,0 +1,29 @@
+package dev.penstock.storage.model;
+
+/** A fact that decides whether the events of a table tell all its rows. Versions have these from {@link Feature#TABLE_TRAITS} on. */
+public enum TableTrait implements Coded {
+    NO_INSERTS(1),
+    NO_UPDATES(2),
+    NO_DELETES(3),
+    NO_TRUNCATES(4),
+    ROW_FILTER(5),
+    /** It has an unlogged or foreign partition, or other tables inherit from it. The changes of their rows do not come under its name. */
+    UNSENT_PARTS(6),
+    /** It is a partition, and the publication sends the changes of all partitions of its root. */
+    WHOLE_ROOT(7),
+    /** A row has announced the version, and the catalog had other ancestors by then. A later version marks where they have changed at the latest. */
+    EARLY_ANCESTORS(8),
+    /** It is a partition that had no rows where this version begins. Only the first version of a table can have this. */
+    BEGINS_EMPTY(9);
+
+    private final int code;
+
+    TableTrait(int code) {
+        this.code = code;
+    }
+
+    @Override
+    public int code() {
+        return code;
+    }
+}
