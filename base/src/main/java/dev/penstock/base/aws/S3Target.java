@@ -30,6 +30,7 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.ObjectStorageClass;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
@@ -225,6 +226,11 @@ public final class S3Target implements BackupTarget {
         }
     }
 
+    @Override
+    public void requireWarm(String name) throws IOException {
+        call("read", name, "s3:GetObject", () -> unlessMissing(() -> part(name, "bytes=0-0")));
+    }
+
     /** Returns no bytes for a range after the end of the file. */
     private byte[] part(String name, String range) {
         try {
@@ -271,22 +277,41 @@ public final class S3Target implements BackupTarget {
                         client.deleteObject(delete -> delete.bucket(bucket).key(prefix + name))));
     }
 
-    /** A list that is not provably whole is a failure, because a prune would delete the files of the backups that it lacks. */
     @Override
     public Map<String, Long> list(String folder) throws IOException {
         Map<String, Long> files = new TreeMap<>();
+        list(folder, "", Integer.MAX_VALUE).forEach(file -> files.put(file.name(), file.bytes()));
+        return files;
+    }
+
+    /** A list that is not provably whole is a failure, because a prune would delete the files of the backups that it lacks. */
+    @Override
+    public List<Listed> list(String folder, String after, int limit) throws IOException {
+        List<Listed> files = new ArrayList<>();
         ListObjectsV2Request.Builder next = ListObjectsV2Request.builder()
                 .bucket(bucket)
                 .prefix(prefix + folder)
-                .maxKeys(1_000);
+                .startAfter(after.isEmpty() ? null : prefix + after);
         while (true) {
-            ListObjectsV2Request request = next.build();
+            ListObjectsV2Request request =
+                    next.maxKeys(Math.min(1_000, limit - files.size())).build();
             ListObjectsV2Response page = call("list", folder, "s3:ListBucket", () -> client.listObjectsV2(request));
             for (S3Object object : page.contents()) {
                 if (object.key() == null || !object.key().startsWith(prefix + folder) || object.size() == null) {
                     throw notAList();
                 }
-                files.put(object.key().substring(prefix.length()), object.size());
+                files.add(new Listed(
+                        object.key().substring(prefix.length()),
+                        object.size(),
+                        object.storageClass() == ObjectStorageClass.GLACIER
+                                || object.storageClass() == ObjectStorageClass.DEEP_ARCHIVE));
+            }
+            if (!after.isEmpty() && !files.isEmpty() && files.getFirst().name().compareTo(after) <= 0) {
+                throw new IOException("cannot list " + location + "/" + folder + ": " + server
+                        + " ignores the parameter start-after");
+            }
+            if (files.size() >= limit) {
+                return files.subList(0, limit);
             }
             if (page.isTruncated() != null && !page.isTruncated()) {
                 return files;
@@ -319,7 +344,10 @@ public final class S3Target implements BackupTarget {
             String reason = e instanceof SdkException failure
                     ? AwsFailures.ofS3(server.authority(), permission, failure)
                     : e.getMessage();
-            throw new IOException("cannot " + verb + " " + location + "/" + name + ": " + reason, e);
+            String message = "cannot " + verb + " " + location + "/" + name + ": " + reason;
+            throw e instanceof S3Exception refusal && AwsFailures.code(refusal).equals("InvalidObjectState")
+                    ? new InColdStorage(message, e)
+                    : new IOException(message, e);
         }
     }
 

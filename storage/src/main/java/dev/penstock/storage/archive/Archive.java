@@ -12,47 +12,43 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import java.util.zip.GZIPInputStream;
 
-/** The ranges of one history in a target, after those that it shares with its ancestors, as they were listed at one moment. One thread. */
+/**
+ * The ranges of one history in a target, after those that it shares with its ancestors, up to the one that was the last when it was opened.
+ * Nothing here lists or holds all of them, so the cost of a call follows its range. Offsets are stored ones. One thread, but any may describe
+ * and read files.
+ */
 public final class Archive {
 
     private final BackupTarget target;
     private final Scratch scratch;
     private final ArchiveFile newest;
-    private final List<FileName> names;
+    private final Lineage lineage;
 
-    private Archive(BackupTarget target, Scratch scratch, ArchiveFile newest, List<FileName> names) {
+    private Archive(BackupTarget target, Scratch scratch, ArchiveFile newest, Lineage lineage) {
         this.target = target;
         this.scratch = scratch;
         this.newest = newest;
-        this.names = names;
+        this.lineage = lineage;
     }
 
     /** @param history its name, or the beginning of that. It is needed if the target has several. */
     public static Archive open(BackupTarget target, Optional<String> history, Scratch scratch) throws IOException {
-        Map<String, List<FileName>> all = histories(target);
-        List<FileName> own = choose(target, all, history);
-        ArchiveFile newest = newestWhole(target, own);
-        List<FileName> names = new ArrayList<>();
-        for (FileName branch : newest.predecessors().ancestors()) {
-            all.getOrDefault(branch.history(), List.of()).stream()
-                    .filter(name -> name.last() <= branch.last())
-                    .forEach(names::add);
-        }
-        names.addAll(own);
-        return new Archive(target, scratch, newest, List.copyOf(names));
+        Catalog catalog = Catalog.of(target);
+        FileName last = catalog.last(choose(target, catalog, history));
+        ArchiveFile newest = newestWhole(target, new Lineage(catalog, List.of(), last));
+        return new Archive(
+                target,
+                scratch,
+                newest,
+                new Lineage(catalog, newest.predecessors().ancestors(), last));
     }
 
     /**
@@ -61,7 +57,7 @@ public final class Archive {
      * @param own the histories of that sink: the present one, and those from before each restore
      */
     public static void requireOwn(BackupTarget target, Set<String> own) throws IOException {
-        Set<String> found = histories(target).keySet();
+        Set<String> found = Catalog.of(target).histories();
         if (!found.isEmpty() && Collections.disjoint(found, own)) {
             throw new ArchiveException(
                     ArchiveException.Kind.FOREIGN,
@@ -70,18 +66,15 @@ public final class Archive {
         }
     }
 
-    private static Map<String, List<FileName>> histories(BackupTarget target) throws IOException {
-        return target.list(FileName.DESCRIPTIONS).keySet().stream()
-                .flatMap(name -> FileName.parse(name).stream())
-                .sorted(Comparator.comparingLong(FileName::first))
-                .collect(Collectors.groupingBy(FileName::history, TreeMap::new, Collectors.toList()));
+    /** Writes the description of a range whose files are there, which makes it a part of the archive. */
+    public static void add(BackupTarget target, ArchiveFile file) throws IOException {
+        Catalog.of(target).add(file);
     }
 
-    private static List<FileName> choose(BackupTarget target, Map<String, List<FileName>> all, Optional<String> history)
-            throws IOException {
-        List<List<FileName>> found = all.values().stream()
-                .filter(names -> names.get(0).history().startsWith(history.orElse("")))
-                .toList();
+    private static String choose(BackupTarget target, Catalog catalog, Optional<String> history) throws IOException {
+        Set<String> all = catalog.histories();
+        List<String> found =
+                all.stream().filter(one -> one.startsWith(history.orElse(""))).toList();
         if (found.isEmpty()) {
             throw new ArchiveException(
                     ArchiveException.Kind.NOT_FOUND,
@@ -91,44 +84,49 @@ public final class Archive {
                                     : " of this history"));
         }
         if (found.size() > 1) {
+            StringJoiner summaries = new StringJoiner(", ");
+            for (String one : found) {
+                summaries.add(
+                        one + " (offsets " + FileName.offset(catalog.first(one).first()) + " to "
+                                + FileName.offset(catalog.last(one).last()) + ")");
+            }
             throw new ArchiveException(
                     ArchiveException.Kind.AMBIGUOUS,
                     target + " has several histories, because a cluster was restored; choose one with --history: "
-                            + found.stream().map(Archive::summary).collect(Collectors.joining(", ")));
+                            + summaries);
         }
-        return found.get(0);
+        return found.getFirst();
     }
 
-    private static String summary(List<FileName> own) {
-        return own.get(0).history() + " (offsets " + FileName.offset(own.get(0).first()) + " to "
-                + FileName.offset(own.get(own.size() - 1).last()) + ")";
-    }
-
-    private static ArchiveFile newestWhole(BackupTarget target, List<FileName> own) throws IOException {
-        for (int i = own.size() - 1; ; i--) {
+    private static ArchiveFile newestWhole(BackupTarget target, Lineage own) throws IOException {
+        for (FileName name = own.last(); ; ) {
             try {
-                return describe(target, own.get(i));
-            } catch (ArchiveException damaged) {
-                if (i == 0) {
-                    throw damaged;
+                return describe(target, name);
+            } catch (ArchiveException unreadable) {
+                if (unreadable.isCold()) {
+                    throw unreadable;
                 }
+                name = own.floor(name.first() - 1).orElseThrow(() -> unreadable);
             }
         }
     }
 
     private static ArchiveFile describe(BackupTarget target, FileName name) throws IOException {
-        byte[] bytes = target.read(name.description()).orElseThrow(() -> ArchiveException.missing(name.description()));
         try {
+            byte[] bytes =
+                    target.read(name.description()).orElseThrow(() -> ArchiveException.missing(name.description()));
             return DescriptionCodec.decode(bytes)
                     .filter(file -> file.name().equals(name))
                     .orElseThrow(() -> ArchiveException.damaged(name.description()));
+        } catch (BackupTarget.InColdStorage e) {
+            throw ArchiveException.cold(name.description(), e);
         } catch (UnknownFormatException e) {
             throw new IOException("cannot read " + name.description() + ": " + e.getMessage(), e);
         }
     }
 
-    BackupTarget target() {
-        return target;
+    Lineage lineage() {
+        return lineage;
     }
 
     /** Returns the newest description that is not damaged. */
@@ -140,81 +138,99 @@ public final class Archive {
         return newest.numbering();
     }
 
-    /** Returns the names of all ranges, the oldest first. There is at least one. */
-    public List<FileName> names() {
-        return names;
+    /** Returns the oldest range that has a description. */
+    public FileName first() throws IOException {
+        return lineage.first();
+    }
+
+    public FileName last() {
+        return lineage.last();
+    }
+
+    /** Returns the last range that begins at or before an offset. */
+    public Optional<FileName> at(long offset) throws IOException {
+        return offset < 0 ? Optional.empty() : lineage.floor(numbering().shown(offset));
     }
 
     public ArchiveFile describe(FileName name) throws IOException {
         return name.equals(newest.name()) ? newest : describe(target, name);
     }
 
-    long from(FileName name) {
+    /** Returns the offset of the first event of a range. */
+    public long from(FileName name) {
         return numbering().stored(name.first());
     }
 
-    long to(FileName name) {
+    /** Returns the offset after the last event of a range. */
+    public long to(FileName name) {
         return numbering().stored(name.last()) + 1;
     }
 
-    /** Returns the ranges with the events from one stored offset up to another. Throws if they do not have all of them. */
-    public List<FileName> covering(long from, long to) throws IOException {
-        List<FileName> found = new ArrayList<>();
-        long next = from;
-        for (FileName name : names) {
-            if (next < to && to(name) > next) {
-                if (from(name) > next) {
-                    throw new ArchiveException(ArchiveException.Kind.NOT_WHOLE, holeBefore(name, next));
-                }
-                found.add(name);
-                next = to(name);
-            }
-        }
-        return found;
+    /** Walks the ranges with the events from one offset up to another, the oldest first. It throws where events are lacking. */
+    public Walk<ArchiveFile> files(long from, long to) {
+        return covering(from, to).ahead(this::describe);
     }
 
-    /** Says why the archive lacks the events from a stored offset up to a range. */
-    String holeBefore(FileName name, long from) throws IOException {
+    /**
+     * Walks the ranges that begin at or before an offset, the newest first, until there is no older description. It passes over holes, and throws
+     * when it reaches a description that is damaged or in cold storage.
+     */
+    public Walk<ArchiveFile> filesBackFrom(long offset) {
+        return lineage.backFrom(numbering().shown(offset)).ahead(this::describe);
+    }
+
+    Walk<FileName> covering(long from, long to) {
+        Walk<FileName> names =
+                lineage.between(numbering().shown(from), numbering().shown(Math.max(from, to - 1)));
+        return new Walk<>() {
+            private long next = from;
+
+            @Override
+            public Optional<FileName> next() throws IOException {
+                while (next < Math.min(to, to(last()))) {
+                    Optional<FileName> listed = names.next();
+                    FileName name = listed.isPresent()
+                            ? listed.get()
+                            : lineage.ceiling(numbering().shown(next)).orElse(last());
+                    if (from(name) > next) {
+                        throw new ArchiveException(ArchiveException.Kind.NOT_WHOLE, holeBefore(describe(name), next));
+                    }
+                    if (to(name) > next) {
+                        next = to(name);
+                        return Optional.of(name);
+                    }
+                }
+                return Optional.empty();
+            }
+        };
+    }
+
+    /** Says why the archive lacks the events from an offset up to a range. */
+    String holeBefore(ArchiveFile file, long from) {
         String offsets = "the offsets from " + FileName.offset(numbering().shown(from)) + " to "
-                + FileName.offset(numbering().shown(from(name) - 1));
-        Optional<FileName> gone = describe(name).predecessors().previous().filter(one -> !names.contains(one));
+                + FileName.offset(numbering().shown(from(file.name()) - 1));
+        Optional<FileName> gone = file.predecessors().previous().filter(one -> to(one) > from);
         return gone.map(one -> one.description() + " is missing, and the archive lacks " + offsets)
                 .orElse("the archive never got " + offsets);
     }
 
-    /** Returns the size of the files of these ranges, without reading them. Throws if one is missing. */
-    public long bytesOf(List<FileName> ranges) throws IOException {
-        NavigableMap<String, Long> sizes = listFilesOf(ranges);
-        long bytes = 0;
-        for (FileName name : ranges) {
-            for (FileName.Kind kind : FileName.Kind.values()) {
-                Map.Entry<String, Long> found = sizes.ceilingEntry(name.prefix(kind));
-                if (found == null || !found.getKey().startsWith(name.prefix(kind))) {
-                    throw ArchiveException.missing(describe(name).part(kind).name());
-                }
-                bytes += found.getValue();
-            }
-        }
-        return bytes;
-    }
-
-    NavigableMap<String, Long> listFilesOf(List<FileName> ranges) throws IOException {
-        NavigableMap<String, Long> sizes = new TreeMap<>();
-        for (String history : ranges.stream().map(FileName::history).distinct().toList()) {
-            for (FileName.Kind kind : FileName.Kind.values()) {
-                Map<String, Long> listed = new TreeMap<>(target.list(kind.folder(history)));
-                listed.keySet().removeIf(name -> !kind.isFile(name));
-                sizes.putAll(listed);
-            }
-        }
-        return sizes;
+    /**
+     * Returns the size of the files with the events from one offset up to another, without reading them. Throws if events are lacking, or if a
+     * file is missing or in cold storage.
+     */
+    public long bytesOf(long from, long to) throws IOException {
+        return lineage.catalog().bytesOf(covering(from, to), this::describe);
     }
 
     /** Copies a file, and throws unless it is as its description says. */
     void download(ArchiveFile.Part part, OutputStream out) throws IOException {
         MessageDigest digest = Digests.sha256();
-        if (!target.download(part.name(), new DigestOutputStream(out, digest))) {
-            throw ArchiveException.missing(part.name());
+        try {
+            if (!target.download(part.name(), new DigestOutputStream(out, digest))) {
+                throw ArchiveException.missing(part.name());
+            }
+        } catch (BackupTarget.InColdStorage e) {
+            throw ArchiveException.cold(part.name(), e);
         }
         if (!HexFormat.of().formatHex(digest.digest()).equals(part.sha256())) {
             throw ArchiveException.damaged(part.name());

@@ -1,5 +1,6 @@
 package dev.penstock.storage.archive;
 
+import dev.penstock.storage.backup.BackupTarget;
 import java.io.IOException;
 
 /** An archive cannot give what was asked. The message names the cause and what to do, and has no value of a row. */
@@ -14,7 +15,7 @@ public final class ArchiveException extends IOException {
         AMBIGUOUS,
         /** The archive does not reach the position. */
         OUT_OF_RANGE,
-        /** A file is missing or damaged, or events were never archived. */
+        /** A file is missing, damaged or in cold storage, or events were never archived. */
         NOT_WHOLE,
         /** The target has the archive of another cluster or sink. */
         FOREIGN
@@ -28,11 +29,24 @@ public final class ArchiveException extends IOException {
     }
 
     static ArchiveException missing(String file) {
-        return new ArchiveException(Kind.NOT_WHOLE, file + " is missing");
+        return new ArchiveException(Kind.NOT_WHOLE, file + " is missing; it has expired or was deleted");
     }
 
     static ArchiveException damaged(String file) {
         return new ArchiveException(Kind.NOT_WHOLE, file + " is damaged");
+    }
+
+    static ArchiveException cold(String file, BackupTarget.InColdStorage cause) {
+        String needed = file.startsWith(FileName.DESCRIPTIONS) ? "all of files/ and the" : "the";
+        ArchiveException cold = new ArchiveException(
+                Kind.NOT_WHOLE,
+                file + " is in cold storage; restore " + needed + " files of the range, or choose a later range");
+        cold.initCause(cause);
+        return cold;
+    }
+
+    boolean isCold() {
+        return getCause() instanceof BackupTarget.InColdStorage;
     }
 
     public Kind kind() {

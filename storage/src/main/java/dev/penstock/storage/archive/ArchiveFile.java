@@ -57,6 +57,11 @@ public record ArchiveFile(
         return numbering.stored(name.last()) + 1;
     }
 
+    /** Returns the size of its two files. */
+    public long bytes() {
+        return events.bytes + index.bytes;
+    }
+
     public Part part(FileName.Kind kind) {
         return kind == FileName.Kind.EVENTS ? events : index;
     }

@@ -8,24 +8,61 @@ import dev.penstock.storage.model.TimeSearch;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * Resolves the positions of a replay in an archive, as a stream does in its log. A position is refused unless the archive can tell the first
- * event from there on. All results are stored offsets. A search reads some descriptions and usually one index. One thread.
+ * event from there on. All results are stored offsets. A search begins at the end, so its cost does not depend on the age of the archive. One
+ * thread.
  */
 public record ArchivePositions(Archive archive) {
 
-    /**
-     * @param earlierMicros the largest time among the events before it
-     * @param previous the position of the event before it
-     */
-    private record Found(long offset, SourcePosition position, long earlierMicros, SourcePosition previous) {}
+    /** Each step towards the beginning is this many times as long as the one before. */
+    private static final int GROWTH = 4;
 
-    private interface Wanted {
-        boolean is(IndexEntry entry, int i);
+    /** @param unreadable why the description before it could not be read */
+    private record Candidate(ArchiveFile file, Optional<ArchiveException> unreadable) {}
+
+    /** @param previous the position of the event before it */
+    private record Found(long offset, SourcePosition position, SourcePosition previous) {}
+
+    private interface Visitor {
+        /** Returns true to end the reading. */
+        boolean endsWith(IndexEntry entry, int i);
+    }
+
+    private record Event(IndexEntry entry, int i) {}
+
+    /** Feeds a search, and ends it early if events that it has not seen may have been committed at its time or later. */
+    private static final class Scan implements Visitor {
+        private final TimeSearch search;
+        private final long micros;
+        private long next;
+        private boolean lacksCommits;
+
+        /** The largest time among the events that were not seen, until the next commit shows that they are all earlier. */
+        private long unseenMicros = Long.MIN_VALUE;
+
+        Scan(long micros) {
+            this.search = new TimeSearch(micros);
+            this.micros = micros;
+        }
+
+        void enter(ArchiveFile file) {
+            unseenMicros = file.from() == next ? unseenMicros : file.commits().earlierMicros();
+            next = file.to();
+        }
+
+        @Override
+        public boolean endsWith(IndexEntry entry, int i) {
+            EventBatch.Columns columns = entry.skeleton().columns();
+            if (columns.hasCommitTime(i)) {
+                lacksCommits = TimeSearch.latestBefore(columns.commitMicros(i), unseenMicros) >= micros;
+                unseenMicros = Long.MIN_VALUE;
+            }
+            return lacksCommits || search.endsWith(entry.offset() + i, columns, i);
+        }
     }
 
     public long resolve(StartPosition position) throws IOException {
@@ -33,21 +70,30 @@ public record ArchivePositions(Archive archive) {
             return ofOffset(at.offset());
         }
         if (position instanceof StartPosition.AtTime at) {
-            return ofTime(at.micros()).first().orElseThrow();
+            return search(at.micros()).first().orElseThrow();
         }
         return position instanceof StartPosition.AtLsn at ? ofLsn(at.lsn()) : position.resolve(earliest(), end());
     }
 
     /** Returns the offset of the first commit at a time or later. Unlike a position, it lies after the gaps and messages before that commit. */
     public long firstCommitAt(long micros) throws IOException {
-        return ofTime(micros).commit().orElseThrow();
+        return search(micros).commit().orElseThrow();
     }
 
     /** Returns the largest time among the events before one that the archive has. */
     public long earlierMicros(long offset) throws IOException {
-        return first(file -> file.to() > offset, (entry, i) -> entry.offset() + i >= offset)
-                .orElseThrow()
-                .earlierMicros;
+        try (Walk<ArchiveFile> files = archive.files(offset, offset + 1)) {
+            ArchiveFile file = files.next().orElseThrow();
+            long[] largest = {file.commits().earlierMicros()};
+            visit(file, (entry, i) -> {
+                boolean isReached = entry.offset() + i >= offset;
+                largest[0] = isReached
+                        ? largest[0]
+                        : Math.max(largest[0], entry.skeleton().columns().commitMicros(i));
+                return isReached;
+            });
+            return largest[0];
+        }
     }
 
     /** Returns the offset after the last transaction that the archive has to its end. */
@@ -69,103 +115,128 @@ public record ArchivePositions(Archive archive) {
     }
 
     /** Returns a search that has ended. It reads further indexes only while the times of messages are ahead of those of the commits. */
-    private TimeSearch ofTime(long micros) throws IOException {
-        TimeSearch search = new TimeSearch(micros);
-        List<FileName> names = archive.names();
-        long next = 0;
-        // The largest time among the events that the search has not seen, until the next commit shows that they are all
-        // earlier.
-        long unseenMicros = Long.MIN_VALUE;
-        for (int place = firstFile(file -> file.commits().latestMicros() >= micros); place < names.size(); place++) {
-            ArchiveFile file = archive.describe(names.get(place));
-            unseenMicros = file.from() == next ? unseenMicros : file.commits().earlierMicros();
-            next = file.to();
-            try (IndexReader index = new IndexReader(archive, file)) {
-                for (Optional<IndexEntry> entry = index.next(); entry.isPresent(); entry = index.next()) {
-                    EventBatch.Columns columns = entry.get().skeleton().columns();
-                    for (int i = 0; i < entry.get().skeleton().size(); i++) {
-                        if (columns.hasCommitTime(i)) {
-                            if (TimeSearch.latestBefore(columns.commitMicros(i), unseenMicros) >= micros) {
-                                throw outside("the time " + time(micros));
-                            }
-                            unseenMicros = Long.MIN_VALUE;
-                        }
-                        if (search.endsWith(entry.get().offset() + i, columns, i)) {
-                            return search;
-                        }
+    private TimeSearch search(long micros) throws IOException {
+        Optional<Candidate> start = first(file -> file.commits().latestMicros() >= micros);
+        if (start.isEmpty()) {
+            throw outside("the time " + time(micros));
+        }
+        Scan scan = new Scan(micros);
+        try (Walk<ArchiveFile> files = archive.lineage()
+                        .between(start.get().file.name().first(), FileName.MAX_OFFSET)
+                        .ahead(archive::describe);
+                Walk<IndexReader> indexes = files.ahead(
+                        file -> new IndexReader(archive, file),
+                        file -> file.index().bytes())) {
+            for (Optional<IndexReader> index = indexes.next(); index.isPresent(); index = indexes.next()) {
+                scan.enter(index.get().file());
+                if (visit(index.get(), scan).isPresent()) {
+                    if (scan.lacksCommits) {
+                        throw start.get().unreadable.isPresent()
+                                ? start.get().unreadable.get()
+                                : outside("the time " + time(micros));
                     }
+                    return scan.search;
                 }
             }
         }
-        throw search.first().isEmpty()
-                ? outside("the time " + time(micros))
-                : new ArchiveException(
-                        ArchiveException.Kind.OUT_OF_RANGE,
-                        "the archive is not whole at the time " + time(micros)
-                                + ", because it has no commit from then on, and earlier ones may still arrive; its end is latest");
+        throw new ArchiveException(
+                ArchiveException.Kind.OUT_OF_RANGE,
+                "the archive is not whole at the time " + time(micros)
+                        + ", because it has no commit from then on, and earlier ones may still arrive; its end is latest");
     }
 
     /** LSNs can repeat from epoch to epoch, so this takes the newest one that had begun at this LSN. */
     private long ofLsn(Lsn lsn) throws IOException {
-        int epoch = last().commits().lastEpoch();
-        Found begin = atOrAfter(SourcePosition.firstOf(epoch, Lsn.ZERO)).orElseThrow();
-        while (begin.offset > earliest()
-                && begin.previous.epoch() < epoch
-                && begin.position.commitLsn().isAfter(lsn)) {
-            epoch = begin.previous.epoch();
-            begin = atOrAfter(SourcePosition.firstOf(epoch, Lsn.ZERO)).orElseThrow();
-        }
         // The position of a message can lie one byte before the LSN that names it.
-        SourcePosition wanted =
-                SourcePosition.firstOf(epoch, lsn.isAligned() && !lsn.equals(Lsn.ZERO) ? lsn.plus(-1) : lsn);
-        Optional<Found> found = atOrAfter(wanted);
-        if (found.isEmpty() || (found.get().offset > 0 && !wanted.isAfter(found.get().previous))) {
-            throw outside("the LSN " + lsn);
+        Lsn first = lsn.isAligned() && !lsn.equals(Lsn.ZERO) ? lsn.plus(-1) : lsn;
+        for (int epoch = last().commits().lastEpoch(); ; ) {
+            SourcePosition wanted = SourcePosition.firstOf(epoch, first);
+            Optional<Found> next = atOrAfter(wanted);
+            if (next.isEmpty()) {
+                throw outside("the LSN " + lsn);
+            }
+            Found found = next.get();
+            if (found.previous.epoch() < epoch
+                    && found.position.commitLsn().isAfter(lsn)
+                    && found.offset > earliest()) {
+                epoch = found.previous.epoch();
+            } else if (found.offset > 0 && !wanted.isAfter(found.previous)) {
+                throw outside("the LSN " + lsn);
+            } else {
+                return found.offset;
+            }
         }
-        return found.get().offset;
     }
 
     private Optional<Found> atOrAfter(SourcePosition wanted) throws IOException {
-        return first(
-                file -> !wanted.isAfter(new SourcePosition(
-                        file.commits().lastEpoch(), file.commits().lastLsn(), 0)),
-                (entry, i) -> !wanted.isAfter(entry.skeleton().columns().position(i)));
-    }
-
-    private Optional<Found> first(Predicate<ArchiveFile> isFarEnough, Wanted wanted) throws IOException {
-        List<FileName> names = archive.names();
-        int place = firstFile(isFarEnough);
-        return place == names.size() ? Optional.empty() : firstIn(archive.describe(names.get(place)), wanted);
-    }
-
-    /** @param isFarEnough once it is true of a range, it is true of all later ones */
-    private int firstFile(Predicate<ArchiveFile> isFarEnough) throws IOException {
-        List<FileName> names = archive.names();
-        int low = 0;
-        int high = names.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (isFarEnough.test(archive.describe(names.get(middle)))) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
+        Optional<Candidate> start = first(file -> !wanted.isAfter(
+                new SourcePosition(file.commits().lastEpoch(), file.commits().lastLsn(), 0)));
+        if (start.isEmpty()) {
+            return Optional.empty();
         }
-        return low;
+        Optional<Found> found = visit(
+                        start.get().file,
+                        (entry, i) -> !wanted.isAfter(entry.skeleton().columns().position(i)))
+                .map(event -> new Found(
+                        event.entry.offset() + event.i,
+                        event.entry.skeleton().columns().position(event.i),
+                        event.entry.before(event.i)));
+        if (start.get().unreadable.isPresent() && found.isPresent() && !wanted.isAfter(found.get().previous)) {
+            throw start.get().unreadable.get();
+        }
+        return found;
     }
 
-    private Optional<Found> firstIn(ArchiveFile file, Wanted wanted) throws IOException {
-        long earlierMicros = file.commits().earlierMicros();
-        try (IndexReader index = new IndexReader(archive, file)) {
-            for (Optional<IndexEntry> next = index.next(); next.isPresent(); next = index.next()) {
-                IndexEntry entry = next.get();
-                EventBatch.Columns columns = entry.skeleton().columns();
-                for (int i = 0; i < entry.skeleton().size(); i++) {
-                    if (wanted.is(entry, i)) {
-                        return Optional.of(
-                                new Found(entry.offset() + i, columns.position(i), earlierMicros, entry.before(i)));
+    /**
+     * Goes back in growing steps until a range is too early, and then halves. A description that cannot be read counts as too early, because old
+     * ones expire or go to cold storage. So the caller must check that no event before the result matters.
+     *
+     * @param isFarEnough once it is true of a range, it is true of all later ones
+     */
+    private Optional<Candidate> first(Predicate<ArchiveFile> isFarEnough) throws IOException {
+        ArchiveFile found = isFarEnough.test(archive.newest()) ? archive.newest() : last();
+        if (!isFarEnough.test(found)) {
+            return Optional.empty();
+        }
+        Optional<ArchiveException> unreadable = Optional.empty();
+        long low = earliest();
+        long high = archive.from(found.name());
+        for (long step = 1; low < high; step = Math.min(high, step * GROWTH)) {
+            long probe = Math.max(high - step, (low + high) / 2);
+            Optional<FileName> name =
+                    archive.lineage().ceiling(archive.numbering().shown(probe));
+            if (name.isEmpty() || archive.from(name.get()) >= high) {
+                high = probe;
+                continue;
+            }
+            try {
+                ArchiveFile file = archive.describe(name.get());
+                if (isFarEnough.test(file)) {
+                    found = file;
+                    high = probe;
+                    continue;
+                }
+                unreadable = Optional.empty();
+            } catch (ArchiveException e) {
+                unreadable = Optional.of(e);
+            }
+            low = archive.to(name.get());
+        }
+        return Optional.of(new Candidate(found, unreadable));
+    }
+
+    private Optional<Event> visit(ArchiveFile file, Visitor visitor) throws IOException {
+        return visit(new IndexReader(archive, file), visitor);
+    }
+
+    /** Returns the event with which the visitor has ended, and closes the index. */
+    private static Optional<Event> visit(IndexReader index, Visitor visitor) throws IOException {
+        try (index) {
+            for (Optional<IndexEntry> entry = index.next(); entry.isPresent(); entry = index.next()) {
+                for (int i = 0; i < entry.get().skeleton().size(); i++) {
+                    if (visitor.endsWith(entry.get(), i)) {
+                        return Optional.of(new Event(entry.get(), i));
                     }
-                    earlierMicros = Math.max(earlierMicros, columns.commitMicros(i));
                 }
             }
         }
@@ -173,16 +244,23 @@ public record ArchivePositions(Archive archive) {
     }
 
     private ArchiveException outside(String position) throws IOException {
-        ArchiveFile first = archive.describe(archive.names().get(0));
         return new ArchiveException(
                 ArchiveException.Kind.OUT_OF_RANGE,
                 "the archive is not whole at " + position + "; it has the offsets from "
-                        + FileName.offset(first.name().first())
-                        + " to " + FileName.offset(last().name().last()) + ", and the commits "
-                        + (first.from() == 0
-                                ? ""
-                                : "from " + time(first.commits().earlierMicros() + 1) + " ")
-                        + "up to " + time(last().commits().latestMicros()) + "; its ends are earliest and latest");
+                        + FileName.offset(archive.first().first()) + " to "
+                        + FileName.offset(archive.last().last()) + ", and the commits " + since() + "up to "
+                        + time(last().commits().latestMicros()) + "; its ends are earliest and latest");
+    }
+
+    /** The oldest description may be in cold storage, which is not why a position is refused. */
+    private String since() throws IOException {
+        try {
+            return earliest() == 0
+                    ? ""
+                    : "from " + time(archive.describe(archive.first()).commits().earlierMicros() + 1) + " ";
+        } catch (ArchiveException unreadable) {
+            return "";
+        }
     }
 
     private static Instant time(long micros) {
@@ -190,14 +268,14 @@ public record ArchivePositions(Archive archive) {
     }
 
     private ArchiveFile last() throws IOException {
-        return archive.describe(archive.names().get(archive.names().size() - 1));
+        return archive.describe(archive.last());
     }
 
-    private long earliest() {
-        return archive.from(archive.names().get(0));
+    private long earliest() throws IOException {
+        return archive.from(archive.first());
     }
 
     private long end() {
-        return archive.to(archive.names().get(archive.names().size() - 1));
+        return archive.to(archive.last());
     }
 }

@@ -1,6 +1,7 @@
 package dev.penstock.storage.archive;
 
 import dev.penstock.storage.model.ClusterHistory;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,13 @@ import java.util.stream.Stream;
 public record FileName(String history, long first, long last) {
 
     static final String DESCRIPTIONS = "files/";
+
+    /** The order of the stream, within one history. */
+    static final Comparator<FileName> ORDER =
+            Comparator.comparingLong(FileName::first).thenComparingLong(FileName::last);
+
+    /** The highest offset of 16 digits, which no stream reaches. */
+    static final long MAX_OFFSET = 9_999_999_999_999_999L;
 
     private static final Pattern FORM =
             Pattern.compile(DESCRIPTIONS + "([0-9a-f-]{36}_[0-9]{1,10})_([0-9]{16,18})-([0-9]{16,18})\\.json");

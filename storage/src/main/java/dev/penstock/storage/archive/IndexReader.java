@@ -15,13 +15,19 @@ import java.util.Optional;
 /** Reads the index of one range, from its first batch to its last. One thread. */
 public final class IndexReader implements Closeable {
 
+    private final ArchiveFile file;
     private final DataInputStream in;
     private final List<StreamTables.Stored> versions = new ArrayList<>();
     private long offset;
 
     public IndexReader(Archive archive, ArchiveFile file) throws IOException {
+        this.file = file;
         this.in = archive.fetch(file.index());
         this.offset = file.from();
+    }
+
+    public ArchiveFile file() {
+        return file;
     }
 
     /** Returns all versions of tables that the index of a range has. */

@@ -3,17 +3,31 @@ package dev.penstock.storage.backup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Where backups or archives are kept. A file has a name such as {@code data/abc}, and appears as a whole or not at all. The text of {@code
- * toString} names the target and has no secret. Used by one thread at a time.
+ * toString} names the target and has no secret. Several threads may read at once, and one at a time may write.
  */
 public interface BackupTarget extends AutoCloseable {
 
     /** Limit of one file. The manifest of a log of 3 TiB fits, and so does a page that ends with the largest batch. */
     int MAX_FILE_BYTES = 72 << 20;
+
+    /** @param mayBeCold true if its class of storage needs a restore before it can be read, which it may have had */
+    record Listed(String name, long bytes, boolean mayBeCold) {}
+
+    /** The file exists, but a lifecycle rule has moved it to where it cannot be read before a restore. */
+    final class InColdStorage extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        public InColdStorage(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
 
     /** Creates or replaces the file, which is durable on return. */
     void write(String name, byte[] content) throws IOException;
@@ -34,6 +48,12 @@ public interface BackupTarget extends AutoCloseable {
 
     /** Returns the sizes of the files in a folder such as {@code data/}, by their whole names. */
     Map<String, Long> list(String folder) throws IOException;
+
+    /** Returns in order the first files whose names have a prefix and sort after a text. They are fewer than the limit only at the end. */
+    List<Listed> list(String prefix, String after, int limit) throws IOException;
+
+    /** Throws {@link InColdStorage} if a reading of the file would. */
+    default void requireWarm(String name) throws IOException {}
 
     /** A missing file is no error. */
     void delete(String name) throws IOException;

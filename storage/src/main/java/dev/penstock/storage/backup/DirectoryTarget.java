@@ -14,11 +14,15 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** Keeps files in a directory. If it creates the directory, only the owner can read it, because it has rows. */
 public record DirectoryTarget(Path root) implements BackupTarget {
@@ -120,15 +124,44 @@ public record DirectoryTarget(Path root) implements BackupTarget {
     @Override
     public Map<String, Long> list(String folder) throws IOException {
         Map<String, Long> sizes = new TreeMap<>();
+        forEachName(folder, name -> sizes.put(name, sizeOf(name)));
+        return sizes;
+    }
+
+    /** Reads all names of the folder, but holds no more than the limit. */
+    @Override
+    public List<Listed> list(String prefix, String after, int limit) throws IOException {
+        NavigableSet<String> names = new TreeSet<>();
+        forEachName(prefix.substring(0, prefix.lastIndexOf('/') + 1), name -> {
+            if (name.startsWith(prefix) && name.compareTo(after) > 0 && names.add(name) && names.size() > limit) {
+                names.removeLast();
+            }
+        });
+        return names.stream().map(name -> new Listed(name, sizeOf(name), false)).toList();
+    }
+
+    /** Returns 0 if another process has just removed the file. */
+    public long sizeOf(String name) {
+        return root.resolve(name).toFile().length();
+    }
+
+    /** Gives the whole names of the files in a folder, in no order. */
+    public void forEachName(String folder, Consumer<String> names) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve(folder))) {
-            // Unlike Files.size, this does not fail if another process has just removed the file.
-            files.forEach(
-                    file -> sizes.put(folder + file.getFileName(), file.toFile().length()));
-            return sizes;
+            files.forEach(file -> names.accept(folder + file.getFileName()));
         } catch (NoSuchFileException e) {
-            return sizes;
+            // A folder appears with its first file.
         } catch (IOException e) {
             throw failure("list", root.resolve(folder), e);
+        }
+    }
+
+    /** Returns when a folder last gained or lost a file, or the empty text if that is not known. No program can set this time, so a copy has another. */
+    public String changedAt(String folder) {
+        try {
+            return Files.getAttribute(root.resolve(folder), "unix:ctime").toString();
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return "";
         }
     }
 

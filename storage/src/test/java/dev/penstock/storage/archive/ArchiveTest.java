@@ -1,5 +1,6 @@
 package dev.penstock.storage.archive;
 
+import static dev.penstock.storage.archive.CatalogTest.drain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,9 +66,10 @@ class ArchiveTest {
                         golden.files.put(line.split(" ", 2)[0], HexFormat.of().parseHex(line.split(" ", 2)[1])));
         Archive archive = open(golden);
 
-        assertThat(ArchiveCheck.of(archive, 0)).isEqualTo(new ArchiveCheck(3, 9, List.of(), List.of()));
+        assertThat(ArchiveCheck.of(archive, 0, Assertions::fail, Assertions::fail))
+                .isEqualTo(new ArchiveCheck(3, 9, 0));
         for (int i = 0; i < 3; i++) {
-            ArchiveFile file = archive.describe(archive.names().get(i));
+            ArchiveFile file = archive.describe(archive.at(3L * i).orElseThrow());
             assertThat(file.encoded()).isEqualTo(golden.files.get(file.name().description()));
             assertThat(file)
                     .usingRecursiveComparison()
@@ -102,18 +105,28 @@ class ArchiveTest {
         target.files.get(files.get(2).events().name())[20] ^= 1;
         target.files.put(surplus, new byte[1]);
 
-        assertThat(ArchiveCheck.of(open(target), 0).problems())
+        assertThat(problems(0))
                 .map(problem -> problem.split(" ", 4))
-                .map(words -> words[0] + " " + words[2])
+                .map(words -> words[0] + " " + words[2].replaceAll("\\W", ""))
                 .containsExactly(
                         files.get(0).index().name() + " missing",
-                        files.get(1).name().description() + " missing,",
+                        files.get(1).name().description() + " missing",
                         files.get(2).events().name() + " damaged",
                         surplus + " events");
-        assertThatThrownBy(() -> open(target).covering(1, 8))
+        assertThatThrownBy(() -> drain(open(target).files(1, 8)))
                 .hasMessageContaining(files.get(1).name().description());
-        assertThatThrownBy(() -> open(target).bytesOf(open(target).covering(0, 2)))
+        assertThatThrownBy(() -> open(target).bytesOf(0, 2))
                 .hasMessageContaining(files.get(0).index().name());
+    }
+
+    @Test
+    void shouldNameTheEventsAfterTheLastDescription() throws IOException {
+        target.files.remove(files.get(2).name().description());
+        List<String> undescribed = new ArrayList<>();
+
+        assertThat(ArchiveCheck.of(open(target), 0, Assertions::fail, undescribed::add))
+                .isEqualTo(new ArchiveCheck(2, 6, 0));
+        assertThat(undescribed).containsExactly(files.get(2).events().name());
     }
 
     @Test
@@ -121,7 +134,7 @@ class ArchiveTest {
         String name = files.get(2).name().description();
         for (int i = 0; i < target.files.get(name).length; i++) {
             target.files.get(name)[i] ^= 1;
-            assertThat(ArchiveCheck.of(open(target), 0).problems()).containsExactly(name + " is damaged");
+            assertThat(problems(0)).containsExactly(name + " is damaged");
             target.files.get(name)[i] ^= 1;
         }
     }
@@ -145,11 +158,8 @@ class ArchiveTest {
                 new StartPosition.AtOffset(10))) {
             assertThatThrownBy(() -> positions.resolve(outside)).hasMessageContaining("is not whole at");
         }
-        assertThat(ArchiveCheck.of(open(target), 0).problems())
-                .singleElement()
-                .asString()
-                .endsWith("--at 0000000000000003");
-        assertThat(ArchiveCheck.of(open(target), 3).problems()).isEmpty();
+        assertThat(problems(0)).singleElement().asString().endsWith("--at 0000000000000003");
+        assertThat(problems(3)).isEmpty();
     }
 
     @Test
@@ -162,7 +172,8 @@ class ArchiveTest {
 
         ArchiveFile branch = write(3, child, backedUp.predecessors(child, 3));
 
-        assertThat(Archive.open(target, Optional.of(child), SCRATCH).names())
+        assertThat(drain(Archive.open(target, Optional.of(child), SCRATCH).files(0, 9)))
+                .map(ArchiveFile::name)
                 .containsExactly(files.get(0).name(), branch.name());
         assertThatThrownBy(() -> open(target)).hasMessageContaining("several histories");
         assertThatThrownBy(() -> Archive.requireOwn(target, Set.of(FileName.history(new UUID(1, 2), 4))))
@@ -253,6 +264,13 @@ class ArchiveTest {
         try (InputStream in = archive.fetch(part)) {
             return in.readAllBytes();
         }
+    }
+
+    private List<String> problems(long start) throws IOException {
+        List<String> problems = new ArrayList<>();
+        ArchiveCheck check = ArchiveCheck.of(open(target), start, problems::add, Assertions::fail);
+        assertThat(problems).hasSize((int) check.problems());
+        return problems;
     }
 
     private static Archive open(MemoryTarget target) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -66,6 +67,15 @@ public final class MemoryTarget implements BackupTarget {
         Map<String, Long> sizes = new TreeMap<>();
         files.subMap(folder, folder + "~").forEach((name, content) -> sizes.put(name, (long) content.length));
         return sizes;
+    }
+
+    @Override
+    public List<Listed> list(String prefix, String after, int limit) throws IOException {
+        return list(prefix).entrySet().stream()
+                .filter(file -> file.getKey().compareTo(after) > 0)
+                .limit(limit)
+                .map(file -> new Listed(file.getKey(), file.getValue(), false))
+                .toList();
     }
 
     @Override

@@ -14,7 +14,6 @@ import dev.penstock.client.StartAt;
 import dev.penstock.storage.archive.Archive;
 import dev.penstock.storage.archive.ArchiveCheck;
 import dev.penstock.storage.archive.ArchiveException;
-import dev.penstock.storage.archive.FileName;
 import dev.penstock.storage.archive.Scratch;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TableName;
@@ -23,7 +22,6 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -110,21 +108,21 @@ final class StoredArchiveCommands {
 
         @Override
         void read(Archive archive, String root) throws IOException {
-            ArchiveCheck check = ArchiveCheck.of(archive, start);
-            List<FileName> names = archive.names();
+            ArchiveCheck check = ArchiveCheck.of(
+                    archive,
+                    start,
+                    err()::println,
+                    file -> err().println("warning: " + file
+                            + " has no description in files/; it is missing unless a sink is about to write it"));
             out().println("whole: " + Quantities.count(check.ranges(), "file") + " with "
                     + Quantities.count(check.events(), "event")
                     + " of stream " + archive.newest().stream() + ", up to offset "
-                    + Offsets.format(names.get(names.size() - 1).last()));
+                    + Offsets.format(archive.last().last()));
             out().flush();
-            check.undescribed()
-                    .forEach(file -> err().println("warning: " + file
-                            + " has no description in files/; it is missing unless a sink is about to write it"));
-            check.problems().forEach(err()::println);
-            if (!check.problems().isEmpty()) {
+            if (check.problems() > 0) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
-                        root + " has " + Quantities.count(check.problems().size(), "problem"),
+                        root + " has " + Quantities.count(check.problems(), "problem"),
                         "put the files back from a copy or from the bucket's versions; the other ranges can still be used");
             }
         }

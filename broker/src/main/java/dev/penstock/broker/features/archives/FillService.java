@@ -124,7 +124,7 @@ public final class FillService implements AutoCloseable {
                         ErrorCode.INVALID_REQUEST, "the archive has no event from this start on and before this end");
             }
             String stream = StreamName.filled(archive.newest().stream(), label).text();
-            long bytes = archive.bytesOf(archive.covering(from, to));
+            long bytes = archive.bytesOf(from, to);
             Fill fill = new Fill(
                     archive.newest().name().history(), from, to, until, bytes, ports.sealed(origin.access, stream));
             // An earlier event that was read late can have a time after the start, but no earlier commit has.

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Continues the unfinished fills while this node leads. They take turns by files, on a thread of their own. Thread-safe. */
+/** Continues the unfinished fills while this node leads. They take turns, on a thread of their own. Thread-safe. */
 public final class FillTask implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FillTask.class);
@@ -93,7 +93,7 @@ public final class FillTask implements AutoCloseable {
         }
         try {
             fillers.computeIfAbsent(stream.id(), id -> new Filler(ports, stream, fill, term))
-                    .appendNextFile();
+                    .appendSomeFiles();
             troubles.remove(stream.id());
             return true;
         } catch (IOException | RuntimeException e) {

@@ -5,10 +5,11 @@ import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.storage.archive.Archive;
 import dev.penstock.storage.archive.ArchiveFile;
-import dev.penstock.storage.archive.FileName;
+import dev.penstock.storage.archive.FetchedFile;
 import dev.penstock.storage.archive.FileReader;
 import dev.penstock.storage.archive.IndexEntry;
 import dev.penstock.storage.archive.IndexReader;
+import dev.penstock.storage.archive.Walk;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
@@ -19,10 +20,8 @@ import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.StreamTables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 final class Filler implements AutoCloseable {
 
     private static final int VERSIONS_IN_A_COMMAND = 32;
+    private static final int FILES_IN_A_TURN = 256;
+    private static final long BYTES_IN_A_TURN = 16 << 20;
     private static final long[] NO_DUPLICATES = {};
 
     private final FillPorts ports;
@@ -48,10 +49,10 @@ final class Filler implements AutoCloseable {
     private final long term;
     private final BackupTarget target;
     private final Set<Integer> knownVersions = new HashSet<>();
-    private final Deque<FileName> files = new ArrayDeque<>();
     private @Nullable Archive archive;
     private Optional<CompletableFuture<CommandSubmitter.SubmitResult>> inFlight = Optional.empty();
     private long next;
+    private boolean hasBegun;
 
     Filler(FillPorts ports, StreamState stream, Fill fill, long term) {
         this.ports = ports;
@@ -66,27 +67,56 @@ final class Filler implements AutoCloseable {
         return term;
     }
 
-    void appendNextFile() throws IOException {
-        Archive opened = archive == null ? open() : archive;
-        ArchiveFile file = opened.describe(files.removeFirst());
-        try (IndexReader index = new IndexReader(opened, file);
-                FileReader lines = new FileReader(opened, file)) {
-            for (Optional<IndexEntry> entry = index.next();
-                    entry.isPresent() && next < fill.to();
-                    entry = index.next()) {
-                store(index.takeVersions());
-                append(lines, entry.get());
+    /** Takes one turn. No download outlasts it, so the memory does not grow with the number of fills. */
+    void appendSomeFiles() throws IOException {
+        Archive opened = archive == null ? Archive.open(target, Optional.of(fill.history()), ports.scratch()) : archive;
+        archive = opened;
+        if (opened.to(opened.last()) <= next) {
+            throw new IOException(
+                    target + " has lost its files after " + opened.last().description());
+        }
+        try (Walk<ArchiveFile> files = opened.files(next, fill.to());
+                Walk<FetchedFile> fetched = FetchedFile.of(opened, forOneTurn(files))) {
+            for (Optional<FetchedFile> one = fetched.next(); one.isPresent(); one = fetched.next()) {
+                try (FetchedFile file = one.get()) {
+                    append(opened, file);
+                }
             }
         }
         awaitInFlight();
     }
 
+    private static Walk<ArchiveFile> forOneTurn(Walk<ArchiveFile> files) {
+        return new Walk<>() {
+            private int count;
+            private long bytes;
+
+            @Override
+            public Optional<ArchiveFile> next() throws IOException {
+                Optional<ArchiveFile> file =
+                        count++ < FILES_IN_A_TURN && bytes < BYTES_IN_A_TURN ? files.next() : Optional.empty();
+                bytes += file.map(ArchiveFile::bytes).orElse(0L);
+                return file;
+            }
+        };
+    }
+
+    private void append(Archive opened, FetchedFile file) throws IOException {
+        if (!hasBegun) {
+            storeNewestVersions(opened, file.index().file());
+            hasBegun = true;
+        }
+        IndexReader index = file.index();
+        for (Optional<IndexEntry> entry = index.next(); entry.isPresent() && next < fill.to(); entry = index.next()) {
+            store(index.takeVersions());
+            append(file.lines(), entry.get());
+        }
+    }
+
     /** The newest versions come first, because a rule that hides a column may know it only by a later name. */
-    private Archive open() throws IOException {
-        Archive opened = Archive.open(target, Optional.of(fill.history()), ports.scratch());
-        files.addAll(opened.covering(next, fill.to()));
+    private void storeNewestVersions(Archive opened, ArchiveFile first) throws IOException {
         SortedMap<Integer, StreamTables.Stored> versions = new TreeMap<>();
-        for (ArchiveFile file : List.of(opened.describe(files.getFirst()), opened.newest())) {
+        for (ArchiveFile file : List.of(first, opened.newest())) {
             // The archive may have hidden a column only for some time.
             IndexReader.versionsIn(opened, file)
                     .forEach(stored -> versions.merge(
@@ -96,8 +126,6 @@ final class Filler implements AutoCloseable {
                                     one -> one.version().columns().size()))));
         }
         store(List.copyOf(versions.values()));
-        archive = opened;
-        return opened;
     }
 
     private void store(List<StreamTables.Stored> versions) {

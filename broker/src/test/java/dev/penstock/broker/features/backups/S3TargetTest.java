@@ -7,6 +7,7 @@ import dev.penstock.base.aws.AwsStandIn;
 import dev.penstock.base.aws.S3Target;
 import dev.penstock.base.config.NodeConfig;
 import dev.penstock.base.config.SettingsFile;
+import dev.penstock.storage.backup.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -132,6 +133,24 @@ class S3TargetTest {
             assertThatThrownBy(() -> target.list("backups/")).hasMessageContaining("check the endpoint");
             assertThatThrownBy(() -> target.read("data/a")).hasMessageContaining("404");
         }
+    }
+
+    @Test
+    void shouldTellColdStorageAndAServerThatIgnoresTheBeginningOfAList() throws IOException {
+        String page = """
+                <ListBucketResult><IsTruncated>true</IsTruncated><NextContinuationToken>t</NextContinuationToken>
+                <Contents><Key>data/b</Key><Size>3</Size><StorageClass>DEEP_ARCHIVE</StorageClass></Contents>
+                </ListBucketResult>""";
+        server.respond(200, page);
+        server.refuse(403, "InvalidObjectState");
+        server.respond(200, page);
+
+        try (S3Target target = open(server.url(), "")) {
+            assertThat(target.list("data/", "data/a", 1)).containsExactly(new BackupTarget.Listed("data/b", 3, true));
+            assertThatThrownBy(() -> target.requireWarm("data/b")).isInstanceOf(BackupTarget.InColdStorage.class);
+            assertThatThrownBy(() -> target.list("data/", "data/c", 1)).hasMessageContaining("ignores");
+        }
+        assertThat(server.requests.getFirst().line()).contains("start-after=data%2Fa", "max-keys=1");
     }
 
     @Test

@@ -127,7 +127,7 @@ public final class Archiver implements AutoCloseable {
         if (last.isPresent()
                 && !opened.has(last.get().name().description())
                 && opened.has(last.get().events().name())) {
-            opened.write(last.get().name().description(), last.get().encoded());
+            Archive.add(opened, last.get());
         }
         last.ifPresent(file -> advance(seen, file));
         Optional<ArchiveFile> pending = progress.pending().filter(seen::owns);
@@ -193,7 +193,7 @@ public final class Archiver implements AutoCloseable {
     private ArchiveFile publish(Seen seen, BackupTarget opened) throws IOException {
         ArchiveFile file = progress.pending().orElseThrow();
         store(progress.uploaded());
-        opened.write(file.name().description(), file.encoded());
+        Archive.add(opened, file);
         advance(seen, file);
         return file;
     }

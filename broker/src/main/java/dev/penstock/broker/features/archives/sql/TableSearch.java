@@ -6,6 +6,7 @@ import dev.penstock.storage.archive.ArchiveFile;
 import dev.penstock.storage.archive.ArchivePositions;
 import dev.penstock.storage.archive.FileName;
 import dev.penstock.storage.archive.IndexReader;
+import dev.penstock.storage.archive.Walk;
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamTables;
@@ -15,12 +16,8 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -34,7 +31,6 @@ public final class TableSearch {
     private final ArchivePositions positions;
     private final TableName name;
     private final SortedMap<Integer, StreamTables.Stored> versions = new TreeMap<>();
-    private final Map<FileName, ArchiveFile> described = new HashMap<>();
 
     /** @param name the one that the table had at the end of the range, or has now */
     public TableSearch(Archive archive, TableName name) {
@@ -69,7 +65,7 @@ public final class TableSearch {
         int tableId = identify(to, isInEffect);
         long from = archive.numbering().stored(lastBackfill(tableId, to).first());
         List<ArchiveFile> files = files(from, to);
-        requireNoGap(from, to);
+        requireNoGap(files, from, to);
         List<StreamTables.Stored> history = history(tableId, isInEffect);
         for (int i = 1; i < history.size(); i++) {
             if (history.get(i).offset() >= from) {
@@ -86,7 +82,7 @@ public final class TableSearch {
 
     /** A sink's transform can change, so the versions count as the file at the end of the range has them. */
     private int identify(long to, Predicate<StreamTables.Stored> isInEffect) throws IOException {
-        ArchiveFile atEnd = describe(upTo(to).get(0));
+        ArchiveFile atEnd = fileAt(to);
         learn(atEnd);
         if (archive.newest().lastVersion() > atEnd.lastVersion()) {
             learn(archive.newest());
@@ -115,21 +111,19 @@ public final class TableSearch {
                 .toList();
     }
 
-    /** Returns the ranges that begin at or before an offset, the newest first. */
-    private List<FileName> upTo(long offset) {
-        List<FileName> names = new ArrayList<>(archive.names());
-        names.removeIf(file -> file.first() > shown(offset));
-        Collections.reverse(names);
-        return names;
+    private ArchiveFile fileAt(long offset) throws IOException {
+        return archive.describe(archive.at(offset).orElseThrow());
     }
 
     private ArchiveFile.Backfill lastBackfill(int tableId, long to) throws IOException {
-        for (FileName file : upTo(to)) {
-            Optional<ArchiveFile.Backfill> found = describe(file).backfills().stream()
-                    .filter(one -> one.end() <= shown(to) && hadName(tableId, one))
-                    .max(Comparator.comparingLong(ArchiveFile.Backfill::first));
-            if (found.isPresent()) {
-                return found.get();
+        try (Walk<ArchiveFile> files = archive.filesBackFrom(to)) {
+            for (Optional<ArchiveFile> file = files.next(); file.isPresent(); file = files.next()) {
+                Optional<ArchiveFile.Backfill> found = file.get().backfills().stream()
+                        .filter(one -> one.end() <= shown(to) && hadName(tableId, one))
+                        .max(Comparator.comparingLong(ArchiveFile.Backfill::first));
+                if (found.isPresent()) {
+                    return found.get();
+                }
             }
         }
         throw unknown("the archive has no backfill of it that had finished by then");
@@ -147,28 +141,32 @@ public final class TableSearch {
 
     /** Also learns the versions that retention had deleted before the end of the range. */
     private List<ArchiveFile> files(long from, long to) throws IOException {
-        List<FileName> names = from < to ? archive.covering(from, to) : upTo(to).subList(0, 1);
-        archive.bytesOf(names);
+        if (from == to) {
+            ArchiveFile file = fileAt(to);
+            archive.bytesOf(file.from(), file.to());
+            return List.of(file);
+        }
+        archive.bytesOf(from, to);
         List<ArchiveFile> files = new ArrayList<>();
-        for (FileName one : names) {
-            ArchiveFile file = describe(one);
-            if (files.isEmpty()
-                    || file.lastVersion() > files.get(files.size() - 1).lastVersion()) {
-                learn(file);
+        try (Walk<ArchiveFile> walk = archive.files(from, to)) {
+            for (Optional<ArchiveFile> file = walk.next(); file.isPresent(); file = walk.next()) {
+                if (files.isEmpty()
+                        || file.get().lastVersion() > files.getLast().lastVersion()) {
+                    learn(file.get());
+                }
+                files.add(file.get());
             }
-            files.add(file);
         }
         return files;
     }
 
     /** The changes that a gap has lost can be older than its event, so one at the very end counts too. */
-    private void requireNoGap(long from, long to) throws IOException {
-        for (FileName file : upTo(to)) {
-            for (long gap :
-                    file.last() < shown(from) ? List.<Long>of() : describe(file).gaps()) {
-                if (gap >= shown(from) && gap <= shown(to)) {
-                    throw unknown("changes were lost in the gap at offset " + FileName.offset(gap));
-                }
+    private void requireNoGap(List<ArchiveFile> files, long from, long to) throws IOException {
+        List<Long> gaps = new ArrayList<>(fileAt(to).gaps());
+        files.reversed().forEach(file -> gaps.addAll(file.gaps()));
+        for (long gap : gaps) {
+            if (gap >= shown(from) && gap <= shown(to)) {
+                throw unknown("changes were lost in the gap at offset " + FileName.offset(gap));
             }
         }
     }
@@ -237,13 +235,6 @@ public final class TableSearch {
                 ArchiveException.Kind.NOT_WHOLE,
                 "the rows of " + name.text() + " at that time are not known, because " + reason
                         + "; a backfill makes them known from its end on");
-    }
-
-    private ArchiveFile describe(FileName file) throws IOException {
-        if (!described.containsKey(file)) {
-            described.put(file, archive.describe(file));
-        }
-        return Objects.requireNonNull(described.get(file));
     }
 
     private long shown(long offset) {
