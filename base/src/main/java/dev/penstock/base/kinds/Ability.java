@@ -12,6 +12,7 @@ public enum Ability {
             "lease messages or limit their delivery",
             "leave out 'backoff', 'max_backoff', 'max_rate' and 'max_in_flight'"),
     SEEK("be moved by a seek", "create another one with the start that you want"),
+    REPLAY("get a range again beside its live messages", "move it back with a seek if it has a position"),
     END("have an end", "leave out 'until'"),
     FILTER("have a filter", "leave out 'filter'"),
     ROWS("deliver only the newest version of each row", "leave out 'mode'"),

@@ -8,6 +8,7 @@ import static dev.penstock.base.kinds.Ability.FILTER;
 import static dev.penstock.base.kinds.Ability.HIDE_COLUMNS;
 import static dev.penstock.base.kinds.Ability.LEASE;
 import static dev.penstock.base.kinds.Ability.RECEIVE;
+import static dev.penstock.base.kinds.Ability.REPLAY;
 import static dev.penstock.base.kinds.Ability.RESHAPE;
 import static dev.penstock.base.kinds.Ability.ROWS;
 import static dev.penstock.base.kinds.Ability.SEEK;
@@ -38,6 +39,7 @@ public enum ConsumerKind {
             RECEIVE,
             LEASE,
             SEEK,
+            REPLAY,
             END,
             FILTER,
             ROWS,
@@ -54,6 +56,7 @@ public enum ConsumerKind {
             GroupDelivery.WEBHOOK,
             LEASE,
             SEEK,
+            REPLAY,
             END,
             FILTER,
             ROWS,

@@ -34,6 +34,8 @@ public enum ErrorCode {
     DOCUMENTS_CONFLICT(409, "Different documents or another timer have this name"),
     /** It cannot be reached, a file of the range is missing or damaged, or the disks cannot hold the range. */
     FILL_REFUSED(409, "A stream cannot be filled with this range of the archive"),
+    REPLAY_REFUSED(409, "Another replay of the group prevents this"),
+    ROWS_CHANGED(409, "Rows of the range have changed since"),
     KEY_EXISTS(409, "A key has this id"),
     KEY_REVOKED(409, "The key is revoked"),
     /** Rotated or revoked meanwhile. Nothing was applied. */

@@ -15,6 +15,7 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.archives.FillPorts;
 import dev.penstock.broker.features.archives.FillService;
+import dev.penstock.broker.features.archives.replay.ReplayService;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.groups.GroupLimits;
@@ -114,6 +115,7 @@ final class NodeServices {
     final Sampler sampler;
     final NodeSinks sinks;
     final FillService fills;
+    final ReplayService replays;
     final Verifier verifier;
 
     final SendService sending;
@@ -185,6 +187,8 @@ final class NodeServices {
                 sinks.service().destinations(),
                 network.counters().responseMemory().turn(),
                 ScratchDirectory.of(config)));
+        replays = new ReplayService(
+                submitter, ports, network.counters().responseMemory().turn(), fills);
         metrics.watchCopies(sinks.service().copies()::all);
         verifier = new Verifier(
                 new Verifications(

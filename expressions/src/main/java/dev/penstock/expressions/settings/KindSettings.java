@@ -53,7 +53,7 @@ public final class KindSettings {
             case DEAD_LETTERS -> List.of(GroupSettings.MAX_DELIVERIES, GroupSettings.DEAD_LETTER_GROUP);
             case TRIM -> List.of(GroupSettings.RETENTION);
             case HIDE_COLUMNS -> List.of(GroupSettings.TRANSFORM);
-            case SEND, SEEK, END, RESHAPE, BACKFILL -> List.of();
+            case SEND, SEEK, REPLAY, END, RESHAPE, BACKFILL -> List.of();
         };
     }
 
@@ -73,7 +73,7 @@ public final class KindSettings {
                 !GroupSettings.transformOf(config)
                         .equals(GroupSettings.transformOf(config).onlyHiding());
             // The requests that need these ask for them.
-            case RECEIVE, SEND, SEEK, END, BACKFILL -> false;
+            case RECEIVE, SEND, SEEK, REPLAY, END, BACKFILL -> false;
         };
     }
 }

@@ -31,6 +31,7 @@ public sealed interface Command
                 GroupCommand,
                 HistoryCommand,
                 KeyCommand,
+                ReplayCommand,
                 RetentionCommand,
                 VersionCommand,
                 Command.InStreamOrder,

@@ -340,6 +340,30 @@ public enum CommandType {
             DocumentCommandCodec::readAppend),
     BEGIN_FILL(91, Feature.ARCHIVES, FillCommand.BeginFill.class, FillCodec::writeBegin, FillCodec::readBegin),
     APPEND_FILLED(92, Feature.ARCHIVES, FillCommand.AppendFilled.class, FillCodec::writeAppend, FillCodec::readAppend),
+    BEGIN_REPLAY(
+            96,
+            Feature.REPLAYS,
+            ReplayCommand.BeginReplay.class,
+            ReplayCommandCodec::writeBegin,
+            ReplayCommandCodec::readBegin),
+    PLAN_REPLAY(
+            97,
+            Feature.REPLAYS,
+            ReplayCommand.PlanReplay.class,
+            ReplayCommandCodec::writePlan,
+            ReplayCommandCodec::readPlan),
+    FEED_REPLAY(
+            98,
+            Feature.REPLAYS,
+            ReplayCommand.FeedReplay.class,
+            ReplayCommandCodec::writeFeed,
+            ReplayCommandCodec::readFeed),
+    END_REPLAY(
+            99,
+            Feature.REPLAYS,
+            ReplayCommand.EndReplay.class,
+            ReplayCommandCodec::writeEnd,
+            ReplayCommandCodec::readEnd),
     RAISE_FEATURE_LEVEL(
             52,
             Command.RaiseFeatureLevel.class,

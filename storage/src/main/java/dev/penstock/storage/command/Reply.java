@@ -1,6 +1,7 @@
 package dev.penstock.storage.command;
 
 import dev.penstock.storage.model.MoveTask;
+import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.SourcePosition;
 import java.util.List;
 
@@ -74,6 +75,8 @@ public sealed interface Reply {
     record DeadLettersChanged(int count) implements Reply {}
 
     record MoveChanged(MoveTask task) implements Reply {}
+
+    record ReplayChanged(Replay replay) implements Reply {}
 
     record Swept(int count, boolean more) implements Reply {}
 

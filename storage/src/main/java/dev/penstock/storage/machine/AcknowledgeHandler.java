@@ -9,6 +9,7 @@ import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.LeasedRange;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import dev.penstock.storage.table.LeasedRangeTable;
@@ -173,7 +174,7 @@ final class AcknowledgeHandler {
             }
             LeaseRef lease = leases.get(i);
             if (lease.offset() < 0
-                    || (lease.offset() >= group.readPosition && !RedrivenOffset.isRedriven(lease.offset()))) {
+                    || (lease.offset() >= group.readPosition && !RedrivenOffset.isAboveLog(lease.offset()))) {
                 results[i] = ItemResult.LEASE_LOST;
                 continue;
             }
@@ -221,7 +222,7 @@ final class AcknowledgeHandler {
         }
         messages.settle(entry, group, row);
         int failures = row.message().deliveries() - 1;
-        if (failures > 0) {
+        if (failures > 0 && !ReplayedOffset.isReplayed(lease.offset())) {
             entry.outcomesOf(group).recovered().add(new MessageOutcomes.Message(lease.offset(), failures));
         }
         return ItemResult.OK;
@@ -300,6 +301,6 @@ final class AcknowledgeHandler {
         LeaseRef newest = message.lease();
         boolean notNewer = lease.leaseIndex() < newest.leaseIndex()
                 || (lease.leaseIndex() == newest.leaseIndex() && lease.leaseOrdinal() <= newest.leaseOrdinal());
-        return lease.leaseIndex() >= group.generation && lease.leaseOrdinal() >= 0 && notNewer;
+        return lease.leaseIndex() >= group.oldestLeaseIndex(message.offset()) && lease.leaseOrdinal() >= 0 && notNewer;
     }
 }

@@ -6,6 +6,7 @@ import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DeadLetter.Place;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
@@ -49,13 +50,14 @@ final class DeadLetters {
                 stream.end(),
                 stream.id(),
                 group.id,
-                message.offset(),
+                ReplayedOffset.event(message.offset()),
                 message.deliveries(),
                 message.firstDeliveredWallMillis(),
                 message.lastDeliveredWallMillis(),
                 entry.wallMillis,
                 reason,
-                message.order());
+                message.order(),
+                ReplayedOffset.isReplayed(message.offset()));
     }
 
     /**
@@ -76,7 +78,8 @@ final class DeadLetters {
                 redriven.lastDeliveredWallMillis(),
                 entry.wallMillis,
                 reason,
-                before.order());
+                before.order(),
+                before.replayed());
     }
 
     void passOn(ApplyContext entry, Group from, Group to, DeadLetter deadLetter) {

@@ -88,6 +88,7 @@ final class DiskShareHandler {
         long to = Math.min(c.to(), DocumentTable.lowestHeld(entry.tx, c.streamId()));
         for (Group group : groups) {
             MachineState.updateLowWatermark(entry.tx, group);
+            to = Math.min(to, group.heldForReplay());
             RetentionCommand.Unmatched claim = unmatched.get(group.id);
             boolean needsNothing = claim != null
                     && claim.generation() == group.generation

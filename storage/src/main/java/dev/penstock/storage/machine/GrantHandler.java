@@ -215,10 +215,10 @@ final class GrantHandler {
         return true;
     }
 
-    /** True for rising offsets below the read position; redriven messages lie above the log. */
+    /** True for rising offsets below the read position; redriven and replayed messages lie above the log. */
     private static boolean areRetries(long[] offsets, long readPosition) {
         int inLog = offsets.length;
-        while (inLog > 0 && RedrivenOffset.isRedriven(offsets[inLog - 1])) {
+        while (inLog > 0 && RedrivenOffset.isAboveLog(offsets[inLog - 1])) {
             inLog--;
         }
         return risesWithin(Arrays.copyOf(offsets, inLog), 0, readPosition)

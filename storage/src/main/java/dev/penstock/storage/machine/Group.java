@@ -1,13 +1,22 @@
 package dev.penstock.storage.machine;
 
+import dev.penstock.storage.kv.KeyReader;
+import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Losses;
+import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.ReplayWindow;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.table.GroupTable;
+import dev.penstock.storage.table.ReplayTable;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Group in the machine's memory. The apply thread changes it in place and writes it at the end of an entry. */
 final class Group {
@@ -34,7 +43,7 @@ final class Group {
     long delayed;
     long ready;
     long exhausted;
-    /** Number of redriven messages among the unsettled ones. The low watermark ignores them. */
+    /** Number of redriven and replayed messages among the unsettled ones. The low watermark ignores them. */
     long redriven;
 
     long deadLetters;
@@ -42,6 +51,13 @@ final class Group {
     long lowWatermark;
 
     BlockedKeys blocked = new BlockedKeys();
+    /** The replayed messages. They have neither ready rows nor key rows, and no part in {@link #keyCounts}. */
+    ReplayWindow replayed = new ReplayWindow();
+
+    /** The newest replay, and what its row has. */
+    private @Nullable Replay replay;
+
+    private @Nullable Replay storedReplay;
     private KeyCounts keyCounts = new KeyCounts();
     private boolean changed;
     private boolean lowWatermarkMoved;
@@ -116,6 +132,60 @@ final class Group {
             planVersion = index;
             touch();
         }
+    }
+
+    @Nullable
+    Replay replay() {
+        return replay;
+    }
+
+    void replay(Replay next) {
+        replay = next;
+        touch();
+    }
+
+    void loadReplay(KeyReader reader) {
+        replay = ReplayTable.newest(reader, id).orElse(null);
+        storedReplay = replay;
+        if (replay != null && redriven > 0) {
+            UnsettledReader.of(reader, this)
+                    .list(ReplayedOffset.BASE, Long.MAX_VALUE, Integer.MAX_VALUE, _ -> true)
+                    .forEach(replayed::put);
+        }
+    }
+
+    void writeReplay(Transaction tx) {
+        if (replay != null && !replay.equals(storedReplay)) {
+            ReplayTable.putNewest(tx, replay);
+            storedReplay = replay;
+        }
+    }
+
+    boolean hasActiveReplay() {
+        return replay != null && replay.isActive();
+    }
+
+    /** Changes the newest replay, which must exist. */
+    void changeReplay(UnaryOperator<Replay> change) {
+        replay(change.apply(Objects.requireNonNull(replay)));
+    }
+
+    /** No lease of the message is older than this Raft index. An earlier replay had its messages at the same offsets. */
+    long oldestLeaseIndex(long offset) {
+        return ReplayedOffset.isReplayed(offset) && replay != null && replay.isRunning() ? replay.id() : generation;
+    }
+
+    boolean isReplaying() {
+        return replay != null && replay.isRunning();
+    }
+
+    long heldForReplay() {
+        return replay == null ? Long.MAX_VALUE : replay.heldFrom();
+    }
+
+    /** See {@link Replay.Progress#fence}. */
+    long fence() {
+        return replay != null && replay.isRunning() ? replay.progress().fence() : Replay.NO_FENCE;
     }
 
     boolean limitsInFlight() {

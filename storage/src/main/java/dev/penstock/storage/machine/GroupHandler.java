@@ -10,6 +10,8 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.ReplayWindow;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SqsAttributes;
 import dev.penstock.storage.model.StartPosition;
@@ -20,6 +22,7 @@ import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
+import dev.penstock.storage.table.ReplayTable;
 import dev.penstock.storage.table.SettingsTable;
 import dev.penstock.storage.table.SinkRecordTable;
 import dev.penstock.storage.table.SweepTable;
@@ -155,6 +158,7 @@ final class GroupHandler {
             claims.forget(entry, group);
         }
         MoveTable.delete(entry.tx, group.id);
+        ReplayTable.delete(entry.tx, group.id);
         WebhookTable.delete(entry.tx, group.id);
         SinkRecordTable.delete(entry.tx, group.id);
         state.remove(entry.tx, group);
@@ -231,6 +235,10 @@ final class GroupHandler {
 
     private static void endGeneration(ApplyContext entry, Group group) {
         GroupPastTable.delete(entry.tx, group.id);
+        group.replayed = new ReplayWindow();
+        if (group.hasActiveReplay()) {
+            group.changeReplay(replay -> replay.with(Replay.Status.of(Replay.State.CANCELLED)));
+        }
         if (group.unsettledRows() > 0 || group.blocked.size() > 0) {
             SweepTable.insert(entry.tx, group.id, group.generation, 0);
         }

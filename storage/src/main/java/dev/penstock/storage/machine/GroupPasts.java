@@ -20,9 +20,9 @@ final class GroupPasts {
         change(entry, group, past -> newFilter ? past.withFilterSince(group.readPosition) : past);
     }
 
-    /** A redriven message is not noted, because it was when it became a dead letter. */
+    /** A redriven message is not noted, because it was when it became a dead letter. A trace is not about replayed ones. */
     void failed(ApplyContext entry, Group group, long offset) {
-        if (!RedrivenOffset.isRedriven(offset)) {
+        if (!RedrivenOffset.isAboveLog(offset)) {
             change(entry, group, past -> past.withFailure(offset));
         }
     }

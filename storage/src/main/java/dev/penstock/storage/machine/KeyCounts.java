@@ -4,6 +4,7 @@ import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.model.KeyOrder;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.UnsettledTable;
@@ -22,7 +23,8 @@ final class KeyCounts {
 
     static KeyCounts load(KeyReader reader, int groupId, long generation) {
         KeyCounts loaded = new KeyCounts();
-        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, UnsettledTable.range(groupId, generation, 0))) {
+        try (Cursor cursor =
+                reader.cursor(ColumnFamily.STATE, UnsettledTable.range(groupId, generation, 0, ReplayedOffset.BASE))) {
             for (; cursor.isValid(); cursor.next()) {
                 loaded.add(UnsettledTable.at(cursor).message());
             }

@@ -8,6 +8,7 @@ import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.UnsettledKeyTable;
@@ -15,6 +16,7 @@ import dev.penstock.storage.table.UnsettledTable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A redriven message comes before the whole log: events of its keys wait for it, and it waits only for messages that
  * were redriven before it. So the first redriven message can always be delivered, and there is no circular wait.
+ *
+ * <p>A replayed message waits for earlier replayed ones, and for all others that were unsettled before the grant. These wait for it only
+ * while it is leased, or if they lie beyond the fence of its replay, and then they are not unsettled yet.
  */
 final class KeyOrderCheck {
 
@@ -92,11 +97,30 @@ final class KeyOrderCheck {
             ofSubject.add(out.order().subject(), 1);
         }
         for (Outgoing out : outgoing) {
-            if (out.order().isBarrier() && !mayPassBarrier(out.order(), out.offset(), ofSubject)) {
+            boolean mayGo = ReplayedOffset.isReplayed(out.offset())
+                    ? mayReplay(Objects.requireNonNull(out.prior()).message(), ofSubject)
+                    : !group.replayed.holds(out.order(), out.offset(), group.fence())
+                            && (!out.order().isBarrier() || mayPassBarrier(out.order(), out.offset(), ofSubject));
+            if (!mayGo) {
                 return out.offset();
             }
         }
-        return group.unsettledRows() == 0 ? -1 : firstBehindOthers();
+        return group.unsettledRows() == group.replayed.size() ? -1 : firstBehindOthers();
+    }
+
+    private boolean mayReplay(UnsettledMessage message, LongCounts ofSubject) {
+        KeyOrder order = message.order();
+        if (group.replayed.isBehind(message, earlier -> Arrays.binarySearch(grant.retries(), earlier) >= 0)) {
+            return false;
+        }
+        return order.isBarrier()
+                ? ofSubject.get(order.subject()) == 1 && group.keyCounts().ofSubject(order.subject()) == 0
+                : !isUnsettled(order.subject()) && Arrays.stream(order.keys()).noneMatch(this::isUnsettled);
+    }
+
+    private boolean isUnsettled(long keyHash) {
+        return group.keyCounts().isInRange(keyHash)
+                || (group.keyCounts().mayContain(keyHash) && hasRowFrom(keyHash, group.lowWatermark));
     }
 
     private long firstBehindOthers() {
@@ -106,7 +130,9 @@ final class KeyOrderCheck {
         for (Outgoing out : outgoing) {
             KeyOrder order = out.order();
             for (long key : new long[] {order.key(), order.oldKey(), order.thirdKey(), order.subject()}) {
-                if (key != 0 && (counts.isInRange(key) || counts.mayContain(key))) {
+                if (key != 0
+                        && !ReplayedOffset.isReplayed(out.offset())
+                        && (counts.isInRange(key) || counts.mayContain(key))) {
                     (RedrivenOffset.isRedriven(out.offset()) ? lastRedrivenByKey : lastByKey).put(key, out.offset());
                 }
             }
@@ -145,7 +171,7 @@ final class KeyOrderCheck {
 
     /** True if none of the event's keys is blocked at or below its offset after the grant. */
     private boolean isPassed(KeyOrder order, long offset) {
-        if (RedrivenOffset.isRedriven(offset) || (blocks.isEmpty() && group.blocked.size() == 0)) {
+        if (RedrivenOffset.isAboveLog(offset) || (blocks.isEmpty() && group.blocked.size() == 0)) {
             return true;
         }
         for (long key : order.waitingKeys()) {
@@ -226,13 +252,13 @@ final class KeyOrderCheck {
      * would come last.
      */
     private boolean isBehind(long keyHash, long last) {
-        return anyStays(keyHash, group.lowWatermark, last) || (group.redriven > 0 && isRedrivenUnsettled(keyHash));
+        return anyStays(keyHash, group.lowWatermark, last)
+                || (group.redriven > group.replayed.size() && hasRowFrom(keyHash, RedrivenOffset.BASE));
     }
 
-    private boolean isRedrivenUnsettled(long keyHash) {
-        KeyRange redriven =
-                UnsettledKeyTable.range(group.id, group.generation, keyHash, RedrivenOffset.BASE, Long.MAX_VALUE);
-        try (Cursor cursor = entry.tx.cursor(ColumnFamily.STATE, redriven)) {
+    private boolean hasRowFrom(long keyHash, long offset) {
+        KeyRange rows = UnsettledKeyTable.range(group.id, group.generation, keyHash, offset, Long.MAX_VALUE);
+        try (Cursor cursor = entry.tx.cursor(ColumnFamily.STATE, rows)) {
             return cursor.isValid();
         }
     }

@@ -11,6 +11,7 @@ import dev.penstock.storage.command.FillCommand;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.KeyCommand;
+import dev.penstock.storage.command.ReplayCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.command.VersionCommand;
@@ -67,6 +68,7 @@ public final class Machine {
     private final DiskShareHandler diskShares;
     private final HistoryHandler histories;
     private final FillHandler fills;
+    private final ReplayHandler replays;
     private final ApiKeyHandler keys = new ApiKeyHandler();
     private final VersionCache versionCache = new VersionCache();
     private volatile MetaTable.Progress progress;
@@ -98,7 +100,8 @@ public final class Machine {
         histories = new HistoryHandler(state, store);
         sources = new SourceHandler(state, histories);
         addedSources = new AddedSourceHandler(state);
-        streams = new StreamHandler(state);
+        replays = new ReplayHandler(state, messages);
+        streams = new StreamHandler(state, replays);
         fills = new FillHandler(state);
         DeduplicationWindow recent = new DeduplicationWindow(store);
         appends = new AppendHandler(state, new Deduplication(state, recent), histories);
@@ -116,7 +119,7 @@ public final class Machine {
         deadLetters = new DeadLetterHandler(state, messages, stored);
         moves = new MoveHandler(state, deadLetters);
         sweeps = new SweepHandler(messages, ranges, stored);
-        trims = new TrimHandler(state, messages);
+        trims = new TrimHandler(state, messages, replays);
         diskShares = new DiskShareHandler(state, trims);
     }
 
@@ -314,6 +317,10 @@ public final class Machine {
             case APPEND_DOCUMENTS -> documents.append(entry, (DocumentCommand.AppendDocuments) command);
             case BEGIN_FILL -> fills.begin(entry, (FillCommand.BeginFill) command);
             case APPEND_FILLED -> fills.append(entry, (FillCommand.AppendFilled) command);
+            case BEGIN_REPLAY -> replays.begin(entry, (ReplayCommand.BeginReplay) command);
+            case PLAN_REPLAY -> replays.plan(entry, (ReplayCommand.PlanReplay) command);
+            case FEED_REPLAY -> replays.feed(entry, (ReplayCommand.FeedReplay) command);
+            case END_REPLAY -> replays.end(entry, (ReplayCommand.EndReplay) command);
             case MARK -> mark(entry);
             case RECORD_BACKUP -> recordBackup(entry, (Command.RecordBackup) command);
             case RAISE_FEATURE_LEVEL -> raise((Command.RaiseFeatureLevel) command);

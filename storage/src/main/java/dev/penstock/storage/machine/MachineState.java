@@ -64,6 +64,7 @@ final class MachineState {
                 group.keys(
                         KeyCounts.load(reader, id, group.generation), BlockedKeys.load(reader, id, group.generation));
             }
+            group.loadReplay(reader);
             group.tags = TagTable.get(reader, id);
             group.attributes = AttributeTable.get(reader, id);
             state.groups.put(id, stored(group, reader, GroupTable.key(id)));
@@ -134,6 +135,14 @@ final class MachineState {
         return groups.values().stream()
                 .map(kept -> kept.now)
                 .filter(group -> group.streamId == streamId)
+                .toList();
+    }
+
+    /** Groups with a replay that is being prepared or runs, by id. */
+    List<Group> replayingGroups() {
+        return groups.values().stream()
+                .map(kept -> kept.now)
+                .filter(Group::hasActiveReplay)
                 .toList();
     }
 
@@ -224,6 +233,7 @@ final class MachineState {
             if (kept.now.isChanged()) {
                 updateLowWatermark(tx, kept.now);
                 write(tx, GroupTable.key(kept.now.id), kept, GroupTable.encode(kept.now.toRow()));
+                kept.now.writeReplay(tx);
                 kept.now.written();
             }
         }

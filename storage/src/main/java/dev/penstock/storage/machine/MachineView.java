@@ -22,6 +22,7 @@ import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SkippedEntry;
@@ -87,6 +88,7 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
 
     private final ReadView view;
     private final VersionCache versions;
+    private final ReplayView replays;
     private final Map<Integer, StreamTables> tables = new TreeMap<>();
     /** Read when it is first wanted: most views are opened for a group or a message. */
     private MetaTable.@Nullable Progress progress;
@@ -94,6 +96,7 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
     MachineView(ReadView view, VersionCache versions) {
         this.view = view;
         this.versions = versions;
+        this.replays = new ReplayView(view);
     }
 
     public static MachineView open(KeyValueStore store) {
@@ -322,7 +325,7 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
                 .orElse(group.readPosition());
     }
 
-    /** Ready messages of the group from {@code fromOffset} on, by rising offset; at most {@code limit}. */
+    /** Ready messages of the group that are not replayed, from {@code fromOffset} on, by rising offset; at most {@code limit}. */
     public List<UnsettledMessage> ready(GroupState group, long fromOffset, int limit) {
         if (group.ready() == 0) {
             return List.of();
@@ -410,7 +413,18 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
         if (group.unsettledRows() == 0 || limit <= 0) {
             return List.of();
         }
-        return unsettledOf(group).list(Math.max(fromOffset, lowWatermark(group)), limit, test);
+        return unsettledOf(group).list(Math.max(fromOffset, lowWatermark(group)), Long.MAX_VALUE, limit, test);
+    }
+
+    /** The first unsettled messages that are not replayed and pass the test. The tombstones that a replay leaves cost nothing here. */
+    public List<UnsettledMessage> unreplayed(GroupState group, int limit, Predicate<UnsettledMessage> test) {
+        return group.unsettledRows() == 0
+                ? List.of()
+                : unsettledOf(group).list(lowWatermark(group), ReplayedOffset.BASE, limit, test);
+    }
+
+    public ReplayView replays() {
+        return replays;
     }
 
     public DeadLetterView deadLetters() {

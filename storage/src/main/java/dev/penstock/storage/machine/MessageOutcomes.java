@@ -8,13 +8,14 @@ import java.util.List;
  *
  * @param ready the messages that have become ready
  * @param recovered the messages that were acknowledged after a failed delivery
+ * @param replayed the offsets of the replayed messages that have changed or left, which the other lists lack
  */
-public record MessageOutcomes(List<Message> ready, List<Message> recovered) {
+public record MessageOutcomes(List<Message> ready, List<Message> recovered, List<Long> replayed) {
 
     /** @param failures its failed deliveries */
     public record Message(long offset, int failures) {}
 
     MessageOutcomes() {
-        this(new ArrayList<>(), new ArrayList<>());
+        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 }

@@ -34,9 +34,11 @@ final class StreamHandler {
     private static final TrimRule.Kept FOR_NOBODY = new TrimRule.Kept(Long.MAX_VALUE, Long.MAX_VALUE);
 
     private final MachineState state;
+    private final ReplayHandler replays;
 
-    StreamHandler(MachineState state) {
+    StreamHandler(MachineState state, ReplayHandler replays) {
         this.state = state;
+        this.replays = replays;
     }
 
     Reply delete(ApplyContext entry, Command.DeleteStream c) {
@@ -52,6 +54,7 @@ final class StreamHandler {
             return inUse(
                     stream, groups.size() + " groups are on it, such as " + groups.get(0).name + ": delete them first");
         }
+        replays.lose(entry, stream, stream.end());
         FillTable.delete(entry.tx, stream.id());
         List<BatchMetadata> batches =
                 TrimRule.due(entry.tx, stream.kept(NOTHING), FOR_NOBODY, entry.clockMillis, TrimHandler.MAX_BATCHES);

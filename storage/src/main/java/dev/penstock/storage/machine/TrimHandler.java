@@ -37,8 +37,10 @@ final class TrimHandler {
 
     private final MachineState state;
     private final UnsettledMessages messages;
+    private final ReplayHandler replays;
 
-    TrimHandler(MachineState state, UnsettledMessages messages) {
+    TrimHandler(MachineState state, UnsettledMessages messages, ReplayHandler replays) {
+        this.replays = replays;
         this.state = state;
         this.messages = messages;
     }
@@ -108,6 +110,7 @@ final class TrimHandler {
         if (state.counters().supports(Feature.TRIMMED_TIMES)) {
             TrimmedTimeTable.raise(entry.tx, stream.id(), last.maxCommitMicros());
         }
+        replays.lose(entry, stream, last.endOffset());
         state.put(stream.trimmed(last.endOffset(), bytes));
         return last.endOffset();
     }
@@ -154,6 +157,7 @@ final class TrimHandler {
         long held = DocumentTable.lowestHeld(entry.tx, stream.id());
         long exhausted = Long.MAX_VALUE;
         for (Group group : groups) {
+            held = Math.min(held, group.heldForReplay());
             if (group.config.hold()) {
                 MachineState.updateLowWatermark(entry.tx, group);
                 held = group.config.holds(group.lowWatermark) ? Math.min(held, group.lowWatermark) : held;

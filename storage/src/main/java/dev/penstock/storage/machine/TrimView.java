@@ -3,12 +3,14 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.DiskShare;
+import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
+import dev.penstock.storage.table.ReplayTable;
 import dev.penstock.storage.table.StreamTable;
 import dev.penstock.storage.table.TrimmedTimeTable;
 import java.util.List;
@@ -43,8 +45,23 @@ public final class TrimView {
             return false;
         }
         long held = Math.min(GroupTable.lowestHeld(view, streamId), DocumentTable.lowestHeld(view, streamId));
-        TrimRule.Kept kept = new TrimRule.Kept(held, lowestExhausted(streamId).orElse(Long.MAX_VALUE));
+        TrimRule.Kept kept = new TrimRule.Kept(
+                Math.min(held, heldForReplays(streamId)),
+                lowestExhausted(streamId).orElse(Long.MAX_VALUE));
         return !TrimRule.due(view, stream, kept, clockMillis, 1).isEmpty();
+    }
+
+    /** Returns the lowest offset of the stream that a replay needs; {@link Long#MAX_VALUE} if none does. */
+    public long heldForReplays(int streamId) {
+        return ReplayTable.active(view).stream()
+                .filter(replay -> GroupTable.get(view, replay.groupId())
+                                .orElseThrow()
+                                .state()
+                                .streamId()
+                        == streamId)
+                .mapToLong(Replay::heldFrom)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** The first batches of the stream; at most {@code limit}. */

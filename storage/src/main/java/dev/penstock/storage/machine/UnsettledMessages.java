@@ -13,6 +13,8 @@ import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
@@ -69,11 +71,13 @@ final class UnsettledMessages {
         return UnsettledTable.get(entry.tx, group.id, group.generation, offset);
     }
 
-    /** Inserts a message at or after the read position, or a redriven one: no row can exist. */
+    /** Inserts a message at or after the read position, or one above the log: no row can exist. */
     void insert(ApplyContext entry, Group group, UnsettledMessage message) {
         UnsettledTable.insert(entry.tx, group.id, group.generation, message);
-        UnsettledKeyTable.insert(entry.tx, group.id, group.generation, message);
-        group.keyCounts().add(message);
+        if (!isReplayed(message)) {
+            UnsettledKeyTable.insert(entry.tx, group.id, group.generation, message);
+            group.keyCounts().add(message);
+        }
         enter(entry, group, message);
     }
 
@@ -99,11 +103,13 @@ final class UnsettledMessages {
 
     /**
      * Replaces a message's row. A message whose event was trimmed during its lease cannot be delivered again: released,
-     * it is {@linkplain #retire retired}.
+     * it is {@linkplain #retire retired}. Neither can one whose replay has ended.
      */
     void replace(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
         if (next.state() != State.LEASED && next.offset() < state.earliest(group)) {
             retire(entry, group, prior, next);
+        } else if (next.state() != State.LEASED && isReplayed(next) && !group.isReplaying()) {
+            settle(entry, group, prior);
         } else {
             update(entry, group, prior, next);
         }
@@ -263,6 +269,12 @@ final class UnsettledMessages {
     private void takeOut(ApplyContext entry, Group group, Stored prior) {
         leave(entry, group, prior.message());
         UnsettledTable.delete(entry.tx, group.id, group.generation, prior);
+        if (isReplayed(prior.message())) {
+            if (group.isReplaying()) {
+                group.changeReplay(Replay::withOneMoreSettled);
+            }
+            return;
+        }
         UnsettledKeyTable.delete(entry.tx, group.id, group.generation, prior.message());
         group.keyCounts().remove(prior.message());
         group.touchLowWatermark(prior.message().offset());
@@ -317,7 +329,9 @@ final class UnsettledMessages {
         UnsettledMessage message = row.message();
         removeIndexRow(entry, groupId, generation, message);
         UnsettledTable.delete(entry.tx, groupId, generation, row);
-        UnsettledKeyTable.delete(entry.tx, groupId, generation, message);
+        if (!isReplayed(message)) {
+            UnsettledKeyTable.delete(entry.tx, groupId, generation, message);
+        }
         if (RedrivenOffset.isRedriven(message.offset())) {
             deadLetters.dropRedriven(entry, groupId, message.offset());
         }
@@ -385,13 +399,18 @@ final class UnsettledMessages {
 
     private void enter(ApplyContext entry, Group group, UnsettledMessage message) {
         count(group, message, 1);
+        if (isReplayed(message)) {
+            group.replayed.put(message);
+        }
         switch (message.state()) {
             case READY -> {
-                ReadyTable.insert(entry.tx, group.id, group.generation, message.offset());
                 entry.freedGroups.add(group.id);
-                entry.outcomesOf(group)
-                        .ready()
-                        .add(new MessageOutcomes.Message(message.offset(), message.deliveries()));
+                if (!isReplayed(message)) {
+                    ReadyTable.insert(entry.tx, group.id, group.generation, message.offset());
+                    entry.outcomesOf(group)
+                            .ready()
+                            .add(new MessageOutcomes.Message(message.offset(), message.deliveries()));
+                }
             }
             case LEASED, DELAYED -> {
                 DueTable.insert(entry.tx, due(group.id, group.generation, message));
@@ -410,12 +429,35 @@ final class UnsettledMessages {
                 || (message.state() == State.LEASED && group.limitsInFlight())) {
             entry.freedGroups.add(group.id);
         }
+        if (isReplayed(message)) {
+            leaveWindow(entry, group, message);
+        }
         removeIndexRow(entry, group.id, group.generation, message);
+    }
+
+    /** Live events wait for the end of a replayed message's lease, whatever its outcome, and those behind a fence until it has left. */
+    private static void leaveWindow(ApplyContext entry, Group group, UnsettledMessage message) {
+        group.replayed.remove(message.offset());
+        entry.outcomesOf(group).replayed().add(message.offset());
+        if (message.state() == State.LEASED || group.fence() != Replay.NO_FENCE || !group.isReplaying()) {
+            entry.freedGroups.add(group.id);
+            if (group.ordered()) {
+                entry.noteFreed(group, message.order());
+            }
+        }
+    }
+
+    private static boolean isReplayed(UnsettledMessage message) {
+        return ReplayedOffset.isReplayed(message.offset());
     }
 
     private void removeIndexRow(ApplyContext entry, int groupId, long generation, UnsettledMessage message) {
         switch (message.state()) {
-            case READY -> ReadyTable.delete(entry.tx, groupId, generation, message.offset());
+            case READY -> {
+                if (!isReplayed(message)) {
+                    ReadyTable.delete(entry.tx, groupId, generation, message.offset());
+                }
+            }
             case LEASED -> {
                 removeDue(entry, groupId, generation, message);
                 attempts.leaseChanged(
@@ -446,7 +488,7 @@ final class UnsettledMessages {
             case READY -> group.ready += change;
             case EXHAUSTED -> group.exhausted += change;
         }
-        group.redriven += RedrivenOffset.isRedriven(message.offset()) ? change : 0;
+        group.redriven += RedrivenOffset.isAboveLog(message.offset()) ? change : 0;
         group.touch();
     }
 }

@@ -4,6 +4,7 @@ import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.UnsettledTable;
@@ -48,7 +49,7 @@ record UnsettledReader(KeyReader reader, int groupId, long generation, boolean m
      */
     long lowest(long from) {
         long lowest;
-        try (Cursor rows = rows(from)) {
+        try (Cursor rows = rows(from, ReplayedOffset.BASE)) {
             lowest = rows.isValid() ? UnsettledTable.at(rows).message().offset() : Long.MAX_VALUE;
         }
         if (!mayHaveRanges) {
@@ -62,11 +63,15 @@ record UnsettledReader(KeyReader reader, int groupId, long generation, boolean m
         }
     }
 
-    /** Messages from the offset on that pass the test, by rising offset; at most {@code limit}. */
-    List<UnsettledMessage> list(long from, int limit, Predicate<UnsettledMessage> test) {
+    /**
+     * Messages from the offset on that pass the test, by rising offset; at most {@code limit}.
+     *
+     * @param below an offset above the log
+     */
+    List<UnsettledMessage> list(long from, long below, int limit, Predicate<UnsettledMessage> test) {
         List<UnsettledMessage> found = new ArrayList<>();
         Deque<UnsettledMessage> ofBlock = new ArrayDeque<>();
-        try (Cursor rows = rows(from);
+        try (Cursor rows = rows(from, below);
                 Cursor blocks = blocks(from)) {
             while (found.size() < limit && (rows.isValid() || blocks.isValid() || !ofBlock.isEmpty())) {
                 if (ofBlock.isEmpty() && blocks.isValid()) {
@@ -93,8 +98,8 @@ record UnsettledReader(KeyReader reader, int groupId, long generation, boolean m
         return ofBlock.removeFirst();
     }
 
-    private Cursor rows(long from) {
-        return reader.cursor(ColumnFamily.STATE, UnsettledTable.range(groupId, generation, from));
+    private Cursor rows(long from, long below) {
+        return reader.cursor(ColumnFamily.STATE, UnsettledTable.range(groupId, generation, from, below));
     }
 
     private Cursor blocks(long from) {

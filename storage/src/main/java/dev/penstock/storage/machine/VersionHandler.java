@@ -91,6 +91,32 @@ final class VersionHandler {
         return new Reply.Done();
     }
 
+    /**
+     * Gives a stream back the removed versions that a filled stream has, because its rules for columns fail on an event without one. Removed
+     * versions have the names of the one before them. One with other names lacks columns that the archive hides, and would look like a migration.
+     */
+    static void restore(ApplyContext entry, int filledStreamId, int streamId) {
+        VersionTable.Head head = VersionTable.head(entry.tx, streamId);
+        List<Integer> missing = VersionTable.numbers(entry.tx, filledStreamId, Integer.MAX_VALUE).stream()
+                .filter(number -> number < head.lastNumber() && !VersionTable.has(entry.tx, streamId, number))
+                .toList();
+        if (missing.isEmpty()) {
+            return;
+        }
+        StreamTables kept = new StreamTables(
+                head.revision(),
+                VersionTable.numbers(entry.tx, streamId, Integer.MAX_VALUE).stream()
+                        .map(number -> VersionTable.get(entry.tx, streamId, number))
+                        .toList());
+        for (int number : missing) {
+            StreamTables.Stored removed = VersionTable.get(entry.tx, filledStreamId, number);
+            if (kept.previous(removed.version()).stream().allMatch(removed.version()::hasSameNames)) {
+                VersionTable.insert(entry.tx, streamId, removed);
+            }
+        }
+        VersionTable.putHead(entry.tx, streamId, new VersionTable.Head(head.lastNumber(), head.revision() + 1));
+    }
+
     /** Removes some versions of a stream that is being deleted. Returns whether more are left. */
     static boolean deleteSome(ApplyContext entry, int streamId) {
         List<Integer> numbers = VersionTable.numbers(entry.tx, streamId, VersionCommand.MAX_VERSIONS + 1);

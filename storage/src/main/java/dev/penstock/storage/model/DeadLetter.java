@@ -13,6 +13,7 @@ package dev.penstock.storage.model;
  * @param deadLetteredWallMillis wall-clock time at which it became a dead letter
  * @param reason cause, of at most {@link #MAX_REASON_CHARACTERS} characters
  * @param order key order of ordered groups, else {@link KeyOrder#NONE}
+ * @param replayed whether a {@link Replay} had sent the message
  */
 public record DeadLetter(
         long number,
@@ -24,7 +25,8 @@ public record DeadLetter(
         long lastDeliveredWallMillis,
         long deadLetteredWallMillis,
         String reason,
-        KeyOrder order) {
+        KeyOrder order,
+        boolean replayed) {
 
     public static final String MAX_DELIVERIES = "max_deliveries";
 
@@ -52,7 +54,13 @@ public record DeadLetter(
                 lastDeliveredWallMillis,
                 deadLetteredWallMillis,
                 reason,
-                order);
+                order,
+                replayed);
+    }
+
+    /** Returns the offset that the message had before it first became a dead letter. */
+    public long message() {
+        return replayed ? ReplayedOffset.of(offset) : offset;
     }
 
     /** Place of a dead letter. The code is stored format: never renumber. */

@@ -16,7 +16,7 @@ package dev.penstock.storage.model;
  * @param changedWallMillis wall-clock time of an operator's last change, for people
  * @param losses messages that retention removed since its creation
  * @param exhausted messages with exhausted deliveries that are not stored as dead letters yet
- * @param redriven redriven messages among the unsettled ones
+ * @param redriven redriven and replayed messages among the unsettled ones
  * @param deadLetters number of kept dead letters, see {@link DeadLetter}
  * @param followsTables true if it was created at {@link Feature#FOLLOWED_TABLES} or later. An upgrade must not give the others further rows.
  * @param ordersMoves true if it orders by the rules of {@link Feature#ORDERED_MOVES}

@@ -45,7 +45,7 @@ public record Numbering(PositionIds ids, boolean retraces, List<Jump> jumps) {
     public long shown(long stored) {
         for (int i = jumps.size() - 1; i >= 0; i--) {
             Jump jump = jumps.get(i);
-            if (stored >= jump.stored && !RedrivenOffset.isRedriven(stored)) {
+            if (stored >= jump.stored && !RedrivenOffset.isAboveLog(stored)) {
                 return jump.shown + (stored - jump.stored);
             }
         }
@@ -55,7 +55,7 @@ public record Numbering(PositionIds ids, boolean retraces, List<Jump> jumps) {
     /** Returns the stored offset of the first event at or after a shown one. */
     public long stored(long shown) {
         long limit = Long.MAX_VALUE;
-        for (int i = jumps.size() - 1; i >= 0 && !RedrivenOffset.isRedriven(shown); i--) {
+        for (int i = jumps.size() - 1; i >= 0 && !RedrivenOffset.isAboveLog(shown); i--) {
             Jump jump = jumps.get(i);
             if (shown >= jump.shown) {
                 return Math.min(limit, jump.stored + (shown - jump.shown));

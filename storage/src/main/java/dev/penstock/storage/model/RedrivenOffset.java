@@ -12,6 +12,11 @@ public final class RedrivenOffset {
     private RedrivenOffset() {}
 
     public static boolean isRedriven(long offset) {
+        return isAboveLog(offset) && !ReplayedOffset.isReplayed(offset);
+    }
+
+    /** Returns whether the message is redriven or {@linkplain ReplayedOffset replayed}. */
+    public static boolean isAboveLog(long offset) {
         return offset >= BASE;
     }
 

@@ -4,7 +4,7 @@ package dev.penstock.storage.model;
  * Message of a group's generation that was delivered or delayed, and is not settled.
  *
  * @param lease newest lease; kept after expiry and nack, so that the newest one stays known
- * @param offset offset in the group's stream, or a {@link RedrivenOffset}
+ * @param offset offset in the group's stream, a {@link RedrivenOffset} or a {@link ReplayedOffset}
  * @param dueMillis log time at which the lease or the delay ends; else 0
  * @param deliveries number of deliveries; 0 = delayed before its first delivery, or that delivery was released
  *     uncounted

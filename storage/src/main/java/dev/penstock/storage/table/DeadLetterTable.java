@@ -72,7 +72,10 @@ public final class DeadLetterTable {
                 .text(deadLetter.reason());
         KeyOrder order = deadLetter.order();
         out.i64(order.key()).i64(order.oldKey()).i64(order.subject());
-        return (order.thirdKey() == 0 ? out : out.i64(order.thirdKey())).toBytes();
+        if (order.thirdKey() != 0) {
+            out.i64(order.thirdKey());
+        }
+        return (deadLetter.replayed() ? out.flag(true) : out).toBytes();
     }
 
     private static DeadLetter decode(long deadLetter, byte[] value) {
@@ -85,7 +88,8 @@ public final class DeadLetterTable {
         long lastDelivered = in.zigzag();
         long deadLettered = in.zigzag();
         String reason = in.text();
-        KeyOrder order = new KeyOrder(in.i64(), in.i64(), in.i64(), in.remaining() > 0 ? in.i64() : 0);
+        KeyOrder order = new KeyOrder(in.i64(), in.i64(), in.i64(), in.remaining() > 1 ? in.i64() : 0);
+        boolean replayed = in.remaining() > 0 && in.flag("mark of a replay");
         in.finish();
         return new DeadLetter(
                 deadLetter,
@@ -97,6 +101,7 @@ public final class DeadLetterTable {
                 lastDelivered,
                 deadLettered,
                 reason,
-                order);
+                order,
+                replayed);
     }
 }

@@ -59,6 +59,8 @@ final class RowKey {
     static final int BACKFILL_SPAN = 0x34;
     static final int UNCLAIMED = 0x35;
     static final int ATTEMPT = 0x36;
+    static final int REPLAY = 0x37;
+    static final int EARLIER_REPLAYS = 0x38;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

@@ -74,6 +74,12 @@ public final class UnsettledTable {
                 RowKey.of(RowKey.UNSETTLED, groupId, generation), key(groupId, generation, Math.max(0, fromOffset)));
     }
 
+    /** Key range of the offsets from one to below another. */
+    public static KeyRange range(int groupId, long generation, long fromOffset, long below) {
+        return new KeyRange(
+                key(groupId, generation, Math.clamp(fromOffset, 0, below)), key(groupId, generation, below));
+    }
+
     /** Row under a cursor over {@link #range}. */
     public static Stored at(Cursor cursor) {
         byte[] value = cursor.value();

@@ -44,6 +44,7 @@ class CommandCodecTest {
                     GoldenCommands.ofSinkRecords(),
                     GoldenCommands.ofGroupEnds(),
                     GoldenCommands.ofFills(),
+                    GoldenReplays.commands(),
                     GoldenVersions.commands(),
                     GoldenDocuments.commands(),
                     GoldenCommands.ofWebhooks())

@@ -236,7 +236,11 @@ final class Model {
                     REMOVE_DOCUMENTS,
                     APPEND_DOCUMENTS,
                     BEGIN_FILL,
-                    APPEND_FILLED -> new Reply.Done();
+                    APPEND_FILLED,
+                    BEGIN_REPLAY,
+                    PLAN_REPLAY,
+                    FEED_REPLAY,
+                    END_REPLAY -> new Reply.Done();
             case RAISE_FEATURE_LEVEL -> raise(((Command.RaiseFeatureLevel) command).level());
         };
     }

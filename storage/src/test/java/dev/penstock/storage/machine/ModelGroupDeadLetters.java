@@ -22,7 +22,7 @@ final class ModelGroupDeadLetters {
 
     DeadLetter exhausted(long number, int stream, Message m, String reason, long wall) {
         return new DeadLetter(
-                number, stream, group, m.offset, m.deliveries, m.firstWall, m.lastWall, wall, reason, m.order);
+                number, stream, group, m.offset, m.deliveries, m.firstWall, m.lastWall, wall, reason, m.order, false);
     }
 
     DeadLetter exhaustedAgain(Message m, String reason, long wall) {
@@ -41,7 +41,8 @@ final class ModelGroupDeadLetters {
                 m.lastWall,
                 wall,
                 reason,
-                was.order());
+                was.order(),
+                false);
     }
 
     Message redrive(DeadLetter deadLetter, boolean ordered) {

@@ -13,6 +13,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.LeasedRange;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
@@ -250,10 +251,12 @@ public final class Invariants {
     private void count(Generation generation, UnsettledMessage message) {
         counts.computeIfAbsent(generation, g -> new EnumMap<>(State.class)).merge(message.state(), 1L, Long::sum);
         GroupTable.Row row = live.get(generation);
-        if (RedrivenOffset.isRedriven(message.offset())) {
+        if (RedrivenOffset.isAboveLog(message.offset())) {
             redriven.merge(generation, 1L, Long::sum);
             require(
-                    redrivenPlaces.add(new Place(generation.group, 0, RedrivenOffset.deadLetter(message.offset()))),
+                    ReplayedOffset.isReplayed(message.offset())
+                            || redrivenPlaces.add(
+                                    new Place(generation.group, 0, RedrivenOffset.deadLetter(message.offset()))),
                     "a dead letter is put back once",
                     message);
             return;
@@ -272,7 +275,9 @@ public final class Invariants {
     private void expect(Generation g, UnsettledMessage message) {
         if (message.state() == State.READY) {
             require(message.dueMillis() == 0, "a ready message is not due", message);
-            ready.add(new Place(g.group, g.generation, message.offset()));
+            if (!ReplayedOffset.isReplayed(message.offset())) {
+                ready.add(new Place(g.group, g.generation, message.offset()));
+            }
         } else if (message.state() == State.EXHAUSTED) {
             require(message.dueMillis() == 0, "an exhausted message is not due", message);
             require(!RedrivenOffset.isRedriven(message.offset()), "an exhausted message is of the log", message);
@@ -283,7 +288,7 @@ public final class Invariants {
         for (long hash : new long[] {
             message.order().key(), message.order().oldKey(), message.order().thirdKey()
         }) {
-            if (hash != 0) {
+            if (hash != 0 && !ReplayedOffset.isReplayed(message.offset())) {
                 keys.add(
                         HexFormat.of().formatHex(UnsettledKeyTable.key(g.group, g.generation, hash, message.offset())));
             }

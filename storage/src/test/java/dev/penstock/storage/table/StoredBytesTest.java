@@ -40,7 +40,7 @@ class StoredBytesTest {
     private static final UnsettledMessage MESSAGE =
             new UnsettledMessage(5, State.READY, new LeaseRef(5, 8, 0), 0, 1, 7, KeyOrder.NONE);
     private static final DeadLetter DEAD_LETTER =
-            new DeadLetter(4, 2, 9, 5, 1, 7, 7, 8, "max_deliveries", KeyOrder.NONE);
+            new DeadLetter(4, 2, 9, 5, 1, 7, 7, 8, "max_deliveries", KeyOrder.NONE, false);
     private static final BackfillState BACKFILL = new BackfillState(
             7, 3, "public", "orders", "", 0, BackfillState.Phase.RUNNING, 0, new byte[0], 0, 0, 1, 1, "");
     private static final AddedSource ADDED =

@@ -183,9 +183,8 @@ final class Acknowledgements {
     }
 
     private static ItemOutcome ofEarlierGeneration(GroupState group, long offset) {
-        // Redriven messages leave the group with any seek.
-
-        return offset < group.startOffset() || RedrivenOffset.isRedriven(offset)
+        // Redriven and replayed messages leave the group with any seek.
+        return offset < group.startOffset() || RedrivenOffset.isAboveLog(offset)
                 ? ItemOutcome.PASSED_BY_SEEK
                 : ItemOutcome.LEASE_LOST;
     }

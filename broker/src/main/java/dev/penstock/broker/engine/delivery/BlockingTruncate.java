@@ -18,14 +18,14 @@ public final class BlockingTruncate {
 
     private BlockingTruncate() {}
 
-    /** A group that names the action has a handler for it, and one that has a limit of deliveries keeps that. */
-    public static boolean becomesDeadLetter(GroupState group, Action action, int failures) {
+    /** A group that names the action has a handler for it, and one that has a limit of deliveries keeps that. A replay always waits for its truncate. */
+    public static boolean becomesDeadLetter(GroupState group, Action action, boolean isReplay, int failures) {
         GroupConfig config = group.config();
         return action == Action.TRUNCATE
                 && failures >= MAX_FAILURES
                 && group.givesUpTruncates()
                 && config.maxDeliveries() == 0
                 && config.filter().actions().isEmpty()
-                && group.blocked() > 0;
+                && (isReplay || group.blocked() > 0);
     }
 }

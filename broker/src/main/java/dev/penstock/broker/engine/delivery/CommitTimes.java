@@ -50,7 +50,10 @@ final class CommitTimes {
             if (i == messages.size() || key(messages.get(i).lease().lease()) != first + i - from) {
                 long[] commitMicros = new long[i - from];
                 for (int j = from; j < i; j++) {
-                    commitMicros[j - from] = messages.get(j).event().commitMicros();
+                    // The age of a replayed event is no delay.
+                    commitMicros[j - from] = messages.get(j).isReplay()
+                            ? 0
+                            : messages.get(j).event().commitMicros();
                 }
                 remove(first);
                 runs.put(first, new Run(commitMicros));

@@ -70,7 +70,7 @@ final class DeadLetterLookup {
         while (!some.isEmpty()) {
             for (DeadLetter deadLetter : some) {
                 if (deadLetter.origin() == group.id()) {
-                    byOffset.getOrDefault(deadLetter.offset(), List.of()).stream()
+                    byOffset.getOrDefault(deadLetter.message(), List.of()).stream()
                             // After a seek the same event is another message.
                             .filter(lease -> storedAt(deadLetter) > lease.leaseIndex())
                             .forEach(lease -> found.put(lease, deadLetter.number()));

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param deadLetterOrigin origin of a dead letter that came from another group; usually empty
  * @param order its keys; {@link KeyOrder#NONE} in an unordered group
  * @param mayHaveExpired whether an earlier lease may have run out, as it does when a consumer crashes
+ * @param isReplay whether a replay has sent it, also if it has been a dead letter since
  */
 public record DeliveredMessage(
         String receipt,
@@ -24,7 +25,8 @@ public record DeliveredMessage(
         RenderedEvent event,
         Optional<DeadLetterOrigin> deadLetterOrigin,
         KeyOrder order,
-        boolean mayHaveExpired) {
+        boolean mayHaveExpired,
+        boolean isReplay) {
 
     /** Returns the message without the JSON of its event, for a holder that only has to settle it. */
     public DeliveredMessage withoutJson() {
@@ -45,7 +47,8 @@ public record DeliveredMessage(
                 metadata,
                 deadLetterOrigin,
                 order,
-                mayHaveExpired);
+                mayHaveExpired,
+                isReplay);
     }
 
     /**

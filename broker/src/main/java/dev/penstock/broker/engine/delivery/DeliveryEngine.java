@@ -232,7 +232,9 @@ final class DeliveryEngine {
             cursor.rate.granted(plan.messages(), logMillis);
         }
         plan.evaluatedTo().ifPresent(cursor::evaluatedTo);
-        group.planned(plan.outlook(), plan.wakeNanos());
+        // The pace of a replay can allow more although nothing is applied.
+        boolean polls = plan.wakeNanos().isEmpty() && cursor.ready.replay.hasMessages();
+        group.planned(plan.outlook(), polls ? OptionalLong.of(nowNanos + LIMIT_POLL_NANOS) : plan.wakeNanos());
         group.sawAwaitedAcks(cursor.awaitsAcks(of));
         Round round =
                 new Round(group, of, cursor.filter(), plan.served(), plan.commands(), group.acks(), false, nowNanos);

@@ -224,7 +224,8 @@ final class GrantResponder {
                     evaluated.event(),
                     evaluated.origin(),
                     evaluated.order(),
-                    evaluated.mayHaveExpired()));
+                    evaluated.mayHaveExpired(),
+                    evaluated.isReplay()));
         }
         // This comes first, so that the next receive of the client finds the surplus.
         releaseUnread(grant, events);

@@ -22,6 +22,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,7 +59,8 @@ final class MessageReader {
             RenderedEvent event,
             Optional<DeliveredMessage.DeadLetterOrigin> origin,
             KeyOrder order,
-            boolean mayHaveExpired)
+            boolean mayHaveExpired,
+            boolean isReplay)
             implements Read {}
 
     /** The event was trimmed since it was granted, it was redriven and has left the group, or a repeated attempt has lost its lease. */
@@ -89,7 +91,8 @@ final class MessageReader {
         try (MachineView view = state.openView()) {
             StreamState stream = streamOf(view, group);
             List<Read> events = new ArrayList<>(offsets.length);
-            Renderer renderer = renderer(view, group, followerIndex);
+            Renderer renderer = renderer(
+                    view, group, Arrays.stream(offsets).anyMatch(ReplayedOffset::isReplayed) ? -1 : followerIndex);
             Function<GroupEvent, KeyOrder> orders = orders(group);
             long bytes = 0;
             SharedMetadata shared = null;
@@ -104,7 +107,7 @@ final class MessageReader {
                     continue;
                 }
                 Optional<GroupEvent> event = offset < stream.earliest() ? Optional.empty() : walk.event(offset);
-                if (event.isEmpty() && offset >= stream.earliest() && !RedrivenOffset.isRedriven(offset)) {
+                if (event.isEmpty() && offset >= stream.earliest() && !RedrivenOffset.isAboveLog(offset)) {
                     throw new IllegalStateException(
                             "expected offset " + offset + " of stream '" + stream.name() + "' to be stored");
                 }
@@ -117,7 +120,12 @@ final class MessageReader {
                                 MessageVerdicts.of(view, group, filter, event.get()),
                                 origin(view, group, event.get()),
                                 orders.apply(event.get()),
-                                deliveries > 1 && view.mayHaveExpired(group, offset));
+                                deliveries > 1 && view.mayHaveExpired(group, offset),
+                                ReplayedOffset.isReplayed(offset)
+                                        || event.get()
+                                                .deadLetter()
+                                                .filter(DeadLetter::replayed)
+                                                .isPresent());
                 read = unlessGivenUp(view, group, read, deliveries - 1);
                 long more = read instanceof Evaluated message ? message.event().body().length : 0;
                 if (bytes > 0 && bytes + more > maxBytes) {
@@ -135,7 +143,7 @@ final class MessageReader {
     private static Read unlessGivenUp(MachineView view, GroupState group, Read read, int failures) {
         return read instanceof Evaluated message
                         && BlockingTruncate.becomesDeadLetter(
-                                group, message.event().action(), failures)
+                                group, message.event().action(), message.isReplay(), failures)
                         && ConsumerKind.of(view, group) == ConsumerKind.GROUP
                 ? new Failed(DeadLetter.REJECTED, BlockingTruncate.ERROR, Optional.empty())
                 : read;
@@ -161,7 +169,10 @@ final class MessageReader {
                                 event.batch().baseOffset(), base -> EventOrders.subjects(event.batch()))));
     }
 
-    /** Leaves to the follower the events that it has, if no transform applies: only the leader can act on a failing one. */
+    /**
+     * Leaves to the follower the events that it has, if no transform applies: only the leader can act on a failing one. A follower would look
+     * for a replayed event in the group's stream, which may have lost it.
+     */
     private Renderer renderer(MachineView view, GroupState group, long followerIndex) {
         EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
         if (followerIndex < group.generation()
@@ -207,10 +218,11 @@ final class MessageReader {
             FilterResult result,
             Optional<DeliveredMessage.DeadLetterOrigin> origin,
             KeyOrder order,
-            boolean mayHaveExpired) {
+            boolean mayHaveExpired,
+            boolean isReplay) {
         try {
             return switch (result.verdict()) {
-                case MATCHES -> new Evaluated(renderer.render(event, shared), origin, order, mayHaveExpired);
+                case MATCHES -> new Evaluated(renderer.render(event, shared), origin, order, mayHaveExpired, isReplay);
                 case DOES_NOT_MATCH -> new Excluded();
                 case FAILED -> new Failed(DeadLetter.FILTER_FAILED, result.reason(), result.unsent());
             };

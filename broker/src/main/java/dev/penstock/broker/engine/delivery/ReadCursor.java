@@ -4,6 +4,7 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.planning.BlockedEvents;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.RateWindow;
 import dev.penstock.broker.engine.planning.ReadyMessageCursor;
 import dev.penstock.expressions.settings.DeliveryLimits;
 import dev.penstock.storage.machine.MachineView;
@@ -96,14 +97,14 @@ final class ReadCursor {
                 : null;
     }
 
-    /** Whether a message of an ordered group may be waiting for the acknowledgement of another. */
+    /** Whether a message of an ordered group or of a replay may be waiting for the acknowledgement of another. */
     boolean awaitsAcks(GroupState group) {
-        return blocked != null && (!blocked.isEmpty() || group.ready() > 0);
+        return ready.replay.hasMessages() || (blocked != null && (!blocked.isEmpty() || group.ready() > 0));
     }
 
     /** Blocked events are expensive to read, and a consumer that returns after a slow retry must not find its accounts empty. */
     boolean isWorthKeeping() {
-        return blocked != null || ready.hasRetried() || limits.maxRate() > 0;
+        return blocked != null || ready.hasRetried() || ready.replay.hasMessages() || limits.maxRate() > 0;
     }
 
     /** Returns the number of leased messages up to which the group's limits and that of the node allow grants. */
@@ -122,6 +123,7 @@ final class ReadCursor {
     /** Forgets the blocked events, because a plan that took some of them out was not committed. */
     void dropBlocked() {
         ready.searchAll();
+        ready.replay.forget();
         blocked = null;
     }
 }

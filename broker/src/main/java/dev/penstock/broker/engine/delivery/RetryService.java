@@ -11,6 +11,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.List;
 import java.util.OptionalLong;
@@ -106,7 +107,7 @@ public final class RetryService {
     /** Users know a redriven message by the offset of its event, which is not the offset under which it is stored. */
     private static boolean isOf(MachineView view, GroupState group, UnsettledMessage message, long eventOffset) {
         if (!RedrivenOffset.isRedriven(message.offset())) {
-            return message.offset() == eventOffset;
+            return ReplayedOffset.event(message.offset()) == eventOffset;
         }
         return view.deadLetters().redriven(group, RedrivenOffset.deadLetter(message.offset()), 1).stream()
                 .anyMatch(deadLetter -> deadLetter.offset() == eventOffset);

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.planning;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -68,8 +69,9 @@ public final class BatchCache {
     /** The event of the group's message at {@code offset}; empty if it is not stored any more. */
     public Optional<GroupEvent> event(MachineView view, GroupState group, long offset) {
         if (!RedrivenOffset.isRedriven(offset)) {
-            return at(view, group.streamId(), offset)
-                    .map(batch -> new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
+            long event = ReplayedOffset.event(offset);
+            return at(view, view.replays().streamOf(group, offset), event)
+                    .map(batch -> new GroupEvent(batch, Math.toIntExact(event - batch.baseOffset()), event));
         }
         return view.deadLetters()
                 .find(group, RedrivenOffset.deadLetter(offset))

@@ -31,6 +31,9 @@ public final class EventOrders {
     /** Orders by the keys of rows. */
     public static final EventOrders BY_ROW = new EventOrders(Map.of(), false, false);
 
+    /** Also connects the two events of a row that moves between partitions. */
+    public static final EventOrders BY_MOVING_ROW = new EventOrders(Map.of(), false, true);
+
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 

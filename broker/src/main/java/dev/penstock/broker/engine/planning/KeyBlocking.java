@@ -4,15 +4,17 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
  * Decides whether a message of an ordered group is blocked: an earlier one with a key in common is blocked, unsettled,
- * or granted to another receive of the same round.
+ * or granted to another receive of the same round. {@link ReplayedMessages} decides what a replayed one blocks.
  */
 final class KeyBlocking {
 
@@ -20,13 +22,20 @@ final class KeyBlocking {
     private final GroupState group;
     private final BlockedEvents blocked;
     private final UnsettledKeys unsettled;
+    private final ReplayedMessages replayed;
     private final Set<Long> keysOut = new HashSet<>();
     private final Set<Long> subjectsOut = new HashSet<>();
 
     /** The keys of the last one are collected only if the round has a further plan. */
     private final List<KeyedPicks> round = new ArrayList<>();
 
-    KeyBlocking(MachineView view, GroupState group, BlockedEvents blocked, UnsettledKeys unsettled) {
+    KeyBlocking(
+            MachineView view,
+            GroupState group,
+            BlockedEvents blocked,
+            UnsettledKeys unsettled,
+            ReplayedMessages replayed) {
+        this.replayed = replayed;
         this.view = view;
         this.group = group;
         this.blocked = blocked;
@@ -44,17 +53,36 @@ final class KeyBlocking {
     }
 
     boolean isBlocked(KeyOrder order, long offset, KeyedPicks picks) {
+        if (ReplayedOffset.isReplayed(offset)) {
+            return meetsRound(order, picks) || meetsUnsettled(order);
+        }
         boolean redriven = RedrivenOffset.isRedriven(offset);
         return (!redriven && blocked.holds(order, offset))
-                || (!subjectsOut.isEmpty() && isOut(order))
-                || picks.excludes(order)
-                || (!picks.barriers.isEmpty() && picks.barriers.contains(order.subject()))
-                || (order.isBarrier() && (picks.subjects.contains(order.subject()) || waitsForOthers(order, offset)))
+                || meetsRound(order, picks)
+                || replayed.holds(order, offset)
+                || (order.isBarrier() && waitsForOthers(order, offset))
                 || isBehind(order.key(), offset, picks)
                 || (order.hasOldKey() && isBehind(order.oldKey(), offset, picks))
                 || isBehind(order.thirdKey(), offset, picks)
                 || (!order.isBarrier() && isBehind(order.subject(), offset, picks))
                 || (order.isBarrier() && !redriven && !blocked.reportsSubject(order.subject(), offset));
+    }
+
+    private boolean meetsRound(KeyOrder order, KeyedPicks picks) {
+        return (!subjectsOut.isEmpty() && isOut(order))
+                || picks.excludes(order)
+                || (!picks.barriers.isEmpty() && picks.barriers.contains(order.subject()))
+                || (order.isBarrier() && picks.subjects.contains(order.subject()));
+    }
+
+    /** A replayed message waits for all others that are unsettled, but may follow a new event in its response. */
+    private boolean meetsUnsettled(KeyOrder order) {
+        if (order.isBarrier()) {
+            return unsettled.countOfSubject(order.subject()) > 0;
+        }
+        return !unsettled.isEmpty()
+                && (isUnsettled(order.subject(), 0)
+                        || Arrays.stream(order.keys()).anyMatch(key -> isUnsettled(key, 0)));
     }
 
     /** Returns whether the event waits for messages from before a {@link KeyMigration} of its table. */
@@ -97,7 +125,7 @@ final class KeyBlocking {
             return false;
         }
         boolean redriven = RedrivenOffset.isRedriven(offset);
-        if (!redriven && group.redriven() > 0 && isRedrivenUnsettled(key)) {
+        if (!redriven && group.redriven() > 0 && isUnsettled(key, RedrivenOffset.BASE)) {
             return true;
         }
         long from = redriven ? RedrivenOffset.BASE : picks.outBelow.getOrDefault(key, 0L);
@@ -112,8 +140,8 @@ final class KeyBlocking {
         return false;
     }
 
-    private boolean isRedrivenUnsettled(long key) {
-        return !unsettled.ofKey(key, RedrivenOffset.BASE, Long.MAX_VALUE, 1).isEmpty();
+    private boolean isUnsettled(long key, long fromOffset) {
+        return !unsettled.ofKey(key, fromOffset, Long.MAX_VALUE, 1).isEmpty();
     }
 
     /** A redriven truncate waits only for messages redriven before it: those of the log wait for it. */

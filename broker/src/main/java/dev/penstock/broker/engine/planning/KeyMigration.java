@@ -48,7 +48,7 @@ public record KeyMigration(long offset, Set<Long> subjects) {
     }
 
     /** Returns all that the hashes of a row depend on, beside its values. */
-    private static List<Object> hashed(TableVersion version) {
+    static List<Object> hashed(TableVersion version) {
         List<TableColumn> key = version.orderColumns();
         return List.of(
                 version.name(),
@@ -71,9 +71,8 @@ public record KeyMigration(long offset, Set<Long> subjects) {
     /** Returns the first message that the later events wait for. */
     public Optional<UnsettledMessage> firstUnsettled(MachineView view, GroupState group) {
         return view
-                .unsettled(
+                .unreplayed(
                         group,
-                        0,
                         1,
                         message -> message.offset() >= offset
                                 || subjects.contains(message.order().subject()))

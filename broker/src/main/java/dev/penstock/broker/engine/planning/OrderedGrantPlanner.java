@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * precedes it in the same response; else it is blocked, and its keys with it ({@link BlockedEvents}). A barrier is granted
  * alone, once nothing of its subject is unsettled or blocked before it. Events after a {@link KeyMigration} are blocked
  * in the same way. A delayed event ends the plan: all that follow
- * have to wait longer.
+ * have to wait longer. {@link ReplayedMessages} get the room that is left.
  *
  * <p>Reads the applied state and the log; changes only the blocked events. Apply checks every plan.
  */
@@ -43,6 +43,8 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     private final BatchCache batches;
     private final ReadyMessages ready;
     private final BlockedEvents blocked;
+    private final UnsettledKeys unsettled;
+    private final ReplayedMessages replayed;
     private final KeyBlocking blocking;
     private final @Nullable LogBatch next;
     private final long end;
@@ -84,14 +86,11 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         this.orders = EventOrders.of(group);
         this.batches = batches;
         this.blocked = blocked;
-        UnsettledKeys unsettled = new UnsettledKeys(view, group, acks);
-        this.blocking = new KeyBlocking(view, group, blocked, unsettled);
+        this.replayed = new ReplayedMessages(view, group, readyCursor.replay, nowMillis);
+        this.unsettled = new UnsettledKeys(view, group, replayed.acknowledge(acks, this::free));
+        this.blocking = new KeyBlocking(view, group, blocked, unsettled, replayed);
         if (!blocked.isEmpty()) {
-            for (KeyOrder order : unsettled.settling()) {
-                for (long key : order.keys()) {
-                    blocked.freed(key);
-                }
-            }
+            unsettled.settling().forEach(this::free);
         }
         this.nowMillis = nowMillis;
         StreamState stream = view.stream(group.streamId()).orElseThrow();
@@ -104,6 +103,12 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         this.ready = new ReadyMessages(view, group, readyCursor, nowMillis);
         this.held = group.leased() - acks.size();
         this.room = (int) Math.max(0, maxInFlight - group.leased());
+    }
+
+    private void free(KeyOrder order) {
+        for (long key : order.keys()) {
+            blocked.freed(key);
+        }
     }
 
     @Override
@@ -119,7 +124,14 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         blocking.begin(picks);
         readOn();
         blocking.endMigrationWaits();
-        boolean more = ready.fill(new Filling(picks), retries);
+        Filling filling = new Filling(picks);
+        boolean more = ready.fill(filling, retries);
+        long unclaimed = replayed.fill(filling, ready.retriesLeft(), unsettled::areAtHandlers);
+        if (unclaimed != 0) {
+            blocked.freed(unclaimed);
+            ready.searchAll();
+            more = true;
+        }
         List<KeyedPicks.Event> events = picks.events();
         List<KeyedPicks.Event> unblocked = events.stream()
                 .takeWhile(event -> event.offset() < readPosition)
@@ -270,7 +282,10 @@ public final class OrderedGrantPlanner implements GrantPlanner {
 
     /** True if it ended before all was evaluated, and more could be evaluated now. */
     private boolean pickFresh(KeyedPicks picks, long budgetEnd) {
-        notBeforeMillis = GrantPlan.NOW;
+        notBeforeMillis = replayed.heldUntilMillis();
+        if (notBeforeMillis != GrantPlan.NOW) {
+            return false;
+        }
         hasStopped = false;
         NavigableSet<Long> leftToOthers =
                 group.config().queue().isPresent() ? leftToOthers(picks) : Collections.emptyNavigableSet();

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.planning;
 import dev.penstock.expressions.settings.DeliveryLimits;
 import dev.penstock.storage.machine.MessageOutcomes;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -30,6 +31,8 @@ public final class ReadyMessageCursor {
         static final Pass ENDED = new Pass(0, 0, -1);
     }
 
+    public final ReplayCursor replay;
+
     final RetryShare share;
     Pass pass = Pass.ENDED;
     RetryRank[] ranks = new RetryRank[RetryRank.COUNT];
@@ -47,6 +50,7 @@ public final class ReadyMessageCursor {
 
     public ReadyMessageCursor(GroupConfig config) {
         this.share = new RetryShare(DeliveryLimits.of(config));
+        this.replay = new ReplayCursor(DeliveryLimits.of(config));
         Arrays.fill(ranks, RetryRank.UNSEARCHED);
     }
 
@@ -55,6 +59,11 @@ public final class ReadyMessageCursor {
     }
 
     public void note(MessageOutcomes outcomes) {
+        replay.changed(outcomes.replayed());
+        if (!outcomes.replayed().isEmpty()) {
+            // A group without an order holds back the messages behind a fence, and these have no keys.
+            freed(KeyOrder.NONE.subject());
+        }
         for (MessageOutcomes.Message ready : outcomes.ready()) {
             if (ready.failures() == 0) {
                 untried(ready.offset());

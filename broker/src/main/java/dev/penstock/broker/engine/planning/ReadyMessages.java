@@ -68,7 +68,8 @@ final class ReadyMessages {
         this.group = group;
         this.cursor = cursor;
         this.order = new FailureOrder(group.config().ordering());
-        this.noneLeft = group.ready() == 0;
+        this.noneLeft =
+                group.ready() == 0 || group.unsettledRows() == view.replays().unsettled(group);
         if (noneLeft) {
             cursor.pass = Pass.ENDED;
             cursor.search(RetryRank.Span.NONE);
@@ -120,10 +121,21 @@ final class ReadyMessages {
         return more || retriesRemain;
     }
 
+    /** Returns how many more retries the present receive takes. */
+    int retriesLeft() {
+        return retriesLeft;
+    }
+
     void accept(GrantPlan plan) {
         keepSearches();
         cursor.hasRetried |= !inTurn.isEmpty();
         cursor.share.granted(plan, inTurn);
+    }
+
+    /** Has the next plan look again at the untried messages that were held back. */
+    void searchAll() {
+        untriedFrom = 0;
+        cursor.untriedFrom = 0;
     }
 
     private void keepSearches() {

@@ -6,6 +6,7 @@ import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyPlan;
+import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +36,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
     private final @Nullable RowVersions versions;
     private final BatchCache batches;
     private final ReadyMessages ready;
+    private final ReplayedMessages replayed;
     private final @Nullable LogBatch next;
     private final long end;
     private final long nowMillis;
@@ -79,14 +81,16 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
         this.readPosition = group.readPosition();
         this.evaluated = Math.max(group.readPosition(), evaluatedTo);
         this.ready = new ReadyMessages(view, group, readyCursor, nowMillis);
+        this.replayed = new ReplayedMessages(view, group, readyCursor.replay, nowMillis);
         this.room = (int) Math.max(0, maxInFlight - group.leased());
     }
 
     @Override
     public GrantPlan next(int max, long maxBytes, Retries retries) {
         Picked picked = new Picked(Math.min(max, room), maxBytes);
-        notBeforeMillis = GrantPlan.NOW;
+        notBeforeMillis = replayed.heldUntilMillis();
         boolean more = ready.fill(picked, retries);
+        replayed.fill(picked, ready.retriesLeft(), _ -> false);
         GrantPlan plan = new GrantPlan(
                 readPosition,
                 evaluated,
@@ -132,7 +136,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
                 if (dueMillis > nowMillis && filter.hasSingleDelay()) {
                     notBeforeMillis = dueMillis;
                     return;
-                } else if (dueMillis > nowMillis) {
+                } else if (dueMillis > nowMillis || waitsAtFence(evaluated)) {
                     picked.delay(evaluated, dueMillis);
                 } else if (!picked.takeFresh(evaluated, columns.valueBytes(i))) {
                     return;
@@ -140,6 +144,16 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
             }
             evaluated++;
         }
+    }
+
+    /** The group has no order, but the last replayed change of a row must not overwrite a live one. */
+    private boolean waitsAtFence(long offset) {
+        if (!replayed.isBeyondFence(offset) || RedrivenOffset.isAboveLog(offset)) {
+            return false;
+        }
+        LogBatch batch = batchAt(offset);
+        int i = (int) (offset - batch.baseOffset());
+        return replayed.holds(EventOrders.BY_MOVING_ROW.at(batch, i, EventOrders.subjects(batch)), offset);
     }
 
     static boolean any(boolean[] subjects) {
@@ -195,7 +209,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
 
         @Override
         public boolean take(UnsettledMessage message) {
-            if (!fits(ready.valueBytes(batches, message))) {
+            if (waitsAtFence(message.offset()) || !fits(ready.valueBytes(batches, message))) {
                 return false;
             }
             if (retryCount == retries.length) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unsettled messages of an ordered group, by key and by subject. Each question is a search in the store, until these have
+ * The unsettled messages of an ordered group that are not replayed, by key and by subject. Each question is a search in the store, until these have
  * cost as much as reading all messages once; then that is done. Leased ranges have no index by key, so they are always read. For one view.
  *
  * <p>A message does not block its keys if its acknowledgement precedes the plan in the same entry. If the state machine refuses that
@@ -35,6 +35,7 @@ public final class UnsettledKeys {
 
     private final MachineView view;
     private final GroupState group;
+    private final long rows;
     private long searchesLeft;
     private final List<LeaseRef> acks;
     private final Set<Long> settlingRows = new HashSet<>();
@@ -55,8 +56,9 @@ public final class UnsettledKeys {
         this.acks.sort(Comparator.comparingLong(LeaseRef::offset));
         this.view = view;
         this.group = group;
-        this.searchesLeft = group.unsettledRows() / ROWS_PER_SEARCH
-                + (group.readPosition() - view.lowWatermark(group)) / OFFSETS_PER_SEARCH;
+        this.rows = group.unsettledRows() - view.replays().unsettled(group);
+        this.searchesLeft =
+                rows / ROWS_PER_SEARCH + (group.readPosition() - view.lowWatermark(group)) / OFFSETS_PER_SEARCH;
     }
 
     /** Returns the offsets of the key's messages in [from, below), rising; at most {@code limit}. */
@@ -83,7 +85,7 @@ public final class UnsettledKeys {
     }
 
     boolean isEmpty() {
-        return group.unsettledRows() == settling().size();
+        return rows == settling().size();
     }
 
     private Map<Long, List<Long>> inRanges() {
@@ -96,7 +98,7 @@ public final class UnsettledKeys {
                         .ifPresent(message -> settling.add(message.order()));
             }
             inRanges = index(leased);
-            all = leased.size() + settling.size() == group.unsettledRows() ? inRanges : null;
+            all = leased.size() + settling.size() == rows ? inRanges : null;
         }
         return inRanges;
     }
@@ -160,6 +162,13 @@ public final class UnsettledKeys {
         return countOfSubject.getOrDefault(subject, 0);
     }
 
+    /** Returns whether all messages of the subject are leased, and none has failed. */
+    boolean areAtHandlers(long subject) {
+        return readAll().stream()
+                .filter(message -> message.order().subject() == subject)
+                .allMatch(message -> message.state() == UnsettledMessage.State.LEASED && message.deliveries() <= 1);
+    }
+
     private Map<Long, List<Long>> all() {
         if (all == null) {
             all = index(staying(readAll(), order -> {}, ack -> {}));
@@ -168,7 +177,7 @@ public final class UnsettledKeys {
     }
 
     private List<UnsettledMessage> readAll() {
-        return view.unsettled(group, 0, Integer.MAX_VALUE, message -> true);
+        return view.unreplayed(group, Integer.MAX_VALUE, message -> true);
     }
 
     private static Map<Long, List<Long>> index(List<UnsettledMessage> messages) {

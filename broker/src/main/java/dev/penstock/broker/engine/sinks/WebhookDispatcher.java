@@ -181,7 +181,7 @@ final class WebhookDispatcher {
         return outcome.counts()
                 && (outcome.fault() == Fault.EVENT || status == 400 || status == 500)
                 && lastSeen.filter(group -> BlockingTruncate.becomesDeadLetter(
-                                group, message.event().action(), message.deliveryCount()))
+                                group, message.event().action(), message.isReplay(), message.deliveryCount()))
                         .isPresent();
     }
 

@@ -19,6 +19,7 @@ import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.table.ExhaustedTable.Exhausted;
 import java.util.ArrayList;
@@ -172,8 +173,10 @@ public final class DeadLetterTask implements LeaderTask {
             if (rejection.isPresent() && awaitsUpgrade(view, group, rejection.get())) {
                 continue;
             }
-            if (batch == null || row.offset() >= batch.endOffset()) {
-                batch = LogBatch.read(view, group.streamId(), row.offset()).orElse(null);
+            long offset = ReplayedOffset.event(row.offset());
+            if (batch == null || offset < batch.baseOffset() || offset >= batch.endOffset()) {
+                batch = LogBatch.read(view, view.replays().streamOf(group, row.offset()), offset)
+                        .orElse(null);
             }
             if (batch == null) {
                 LOG.error(
@@ -182,7 +185,7 @@ public final class DeadLetterTask implements LeaderTask {
                         group.name());
                 continue;
             }
-            GroupEvent event = new GroupEvent(batch, Math.toIntExact(row.offset() - batch.baseOffset()), row.offset());
+            GroupEvent event = new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset);
             String reason = rejection.orElseGet(() -> reasonOfExpiry(filter, event));
             if (awaitsUpgrade(view, group, reason)) {
                 continue;

@@ -15,9 +15,11 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 
 /**
  * Removes one message from a group for an operator, who has no receipt. Thread-safe, never blocks; on a ready leader only.
@@ -64,7 +66,10 @@ public final class DiscardService {
         try (MachineView view = state.openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);
             long offset = ClientOffsets.event(view.stream(group.streamId()).orElseThrow(), shown);
-            long stored = view.unsettled(group, offset).isPresent() ? offset : redriven(view, group, offset);
+            long stored = LongStream.of(offset, ReplayedOffset.of(offset))
+                    .filter(message -> view.unsettled(group, message).isPresent())
+                    .findFirst()
+                    .orElseGet(() -> redriven(view, group, offset));
             return new Command.Discard(group.id(), group.generation(), stored);
         }
     }

@@ -15,6 +15,7 @@ import java.util.SortedMap;
  * @param filterFailures events on which the filter has failed at this node
  * @param oldestDeadLetterWallMillis when the deliveries of the oldest dead letter were exhausted; empty if there is
  *     none
+ * @param replayed the unsettled messages of a running replay
  */
 public record GroupDescription(
         long logIndex,
@@ -26,6 +27,7 @@ public record GroupDescription(
         long lowWatermark,
         long backlog,
         long delayedBacklog,
+        long replayed,
         long oldestUnsettledMillis,
         long filterFailures,
         OptionalLong oldestDeadLetterWallMillis) {}

@@ -121,8 +121,9 @@ final class GroupDescriptions {
             MachineView view, GroupState group, GroupBacklogs.Backlog backlog, Map<List<Long>, Long> ages) {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         long lowWatermark = view.lowWatermark(group);
+        long replayed = view.replays().unsettled(group);
         OptionalLong oldest =
-                group.unsettledRows() + group.blocked() > 0 ? OptionalLong.of(lowWatermark) : backlog.first();
+                group.unsettledRows() + group.blocked() > replayed ? OptionalLong.of(lowWatermark) : backlog.first();
         return new GroupDescription(
                 view.appliedIndex(),
                 group,
@@ -133,6 +134,7 @@ final class GroupDescriptions {
                 lowWatermark,
                 backlog.events(),
                 backlog.delayed(),
+                replayed,
                 oldest.isEmpty()
                         ? 0
                         : ages.computeIfAbsent(

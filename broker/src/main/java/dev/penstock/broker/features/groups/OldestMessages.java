@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the oldest due messages of a group in the applied state, with a bounded number of reads. It serves one look at one group. */
+/** Finds the oldest due messages of a group in the applied state, with a bounded number of reads. It serves one look at one group. Replayed messages are never due, because they get only spare capacity. */
 final class OldestMessages {
 
     /** A queue can have millions of messages that are hidden until later. */
@@ -34,7 +34,7 @@ final class OldestMessages {
         this.view = view;
         this.group = group;
         this.wallMillis = wallMillis;
-        this.rows = view.unsettled(group, 0, group.delayed() + group.ready() > 0 ? MOST_ROWS : 1, row -> true);
+        this.rows = view.unreplayed(group, group.delayed() + group.ready() > 0 ? MOST_ROWS : 1, row -> true);
     }
 
     /** Returns the oldest message that has become due and is not acknowledged, also if it waits for a retry. */
@@ -104,7 +104,8 @@ final class OldestMessages {
 
     /** Returns the offset of the first redriven message, or 0. Sinks and ordered groups finish these before all others. */
     long firstRedriven() {
-        return view.unsettled(group, RedrivenOffset.BASE, group.redriven() > 0 ? 1 : 0, row -> true).stream()
+        int wanted = group.redriven() > view.replays().unsettled(group) ? 1 : 0;
+        return view.unsettled(group, RedrivenOffset.BASE, wanted, row -> true).stream()
                 .mapToLong(UnsettledMessage::offset)
                 .findFirst()
                 .orElse(0);

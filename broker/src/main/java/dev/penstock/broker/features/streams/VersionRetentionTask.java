@@ -7,6 +7,7 @@ import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableVersion;
@@ -61,15 +62,20 @@ public final class VersionRetentionTask implements RepeatedProposal.Task {
         return true;
     }
 
-    /** Returns an offset below which the stream has neither events nor dead letters. */
+    /** Returns an offset below which the stream has no events, dead letters or replays. */
     private static long lowestOffset(MachineView view, StreamState stream) {
         List<GroupState> groups = view.groups().stream()
                 .filter(group -> group.streamId() == stream.id())
                 .toList();
-        if (groups.stream()
-                        .mapToLong(group -> group.deadLetters() + group.redriven())
-                        .sum()
-                > MAX_DEAD_LETTERS) {
+        long letters = groups.stream()
+                .mapToLong(group -> group.deadLetters() + group.redriven())
+                .sum();
+        boolean replays = groups.stream()
+                .anyMatch(group -> view.replays()
+                        .newest(group.id())
+                        .filter(Replay::isActive)
+                        .isPresent());
+        if (replays || letters > MAX_DEAD_LETTERS) {
             return 0;
         }
         return groups.stream()

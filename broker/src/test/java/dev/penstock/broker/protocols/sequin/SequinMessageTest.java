@@ -62,6 +62,7 @@ class SequinMessageTest {
                                 event,
                                 Optional.empty(),
                                 KeyOrder.NONE,
+                                false,
                                 false));
         StringBuilder text = new StringBuilder();
         body.forEach(part -> text.append(new String(part, StandardCharsets.UTF_8)));

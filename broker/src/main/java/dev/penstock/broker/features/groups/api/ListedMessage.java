@@ -92,7 +92,7 @@ record ListedMessage(
         UnsettledMessage message = unsettled.message();
         Optional<RenderedEvent> event = unsettled.event();
         return new ListedMessage(
-                RedrivenOffset.isRedriven(message.offset())
+                RedrivenOffset.isAboveLog(message.offset())
                         ? event.map(RenderedEvent::offset).orElse(message.offset())
                         : unsettled.offset(),
                 event.map(RenderedEvent::ulid).orElse(null),

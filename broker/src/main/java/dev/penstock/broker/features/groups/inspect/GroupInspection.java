@@ -206,7 +206,8 @@ public final class GroupInspection {
         if (wanted.isPresent() && count(group, wanted.get()) == 0) {
             return new Rows(List.of(), OptionalLong.empty());
         }
-        if (wanted.filter(one -> one == UnsettledMessage.State.READY).isPresent()) {
+        if (wanted.filter(one -> one == UnsettledMessage.State.READY).isPresent()
+                && view.replays().unsettled(group) == 0) {
             return cut(view.ready(group, from, query.limit() + 1), query.limit(), OptionalLong.empty());
         }
         List<UnsettledMessage> found = new ArrayList<>();

@@ -98,7 +98,7 @@ final class InspectedLog {
 
     /** The event of a message of the group. Empty if it is not stored any more. */
     Optional<RenderedEvent> event(long offset, boolean withJson) {
-        Optional<GroupEvent> event = RedrivenOffset.isRedriven(offset)
+        Optional<GroupEvent> event = RedrivenOffset.isAboveLog(offset)
                 ? batches.event(view, group, offset)
                 : batchAt(offset)
                         .map(batch -> new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));

@@ -1,4 +1,4 @@
-package dev.penstock.broker.engine.delivery;
+package dev.penstock.broker.engine.planning;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -7,7 +7,7 @@ import java.util.Deque;
  * Keeps the grants of a group at its rate. The window slides, so no second has more messages than the rate rounded up, which a
  * token bucket would allow after a pause. Times are log time. One thread.
  */
-final class RateWindow {
+public final class RateWindow {
 
     private record Granted(long untilMillis, int messages) {}
 
@@ -16,13 +16,13 @@ final class RateWindow {
     private int room;
 
     /** @param perSecond 0 for no limit */
-    RateWindow(double perSecond) {
+    public RateWindow(double perSecond) {
         this.room = perSecond == 0 ? Integer.MAX_VALUE : (int) Math.ceil(perSecond);
         this.windowMillis = perSecond == 0 ? 0 : (long) Math.ceil(1_000.0 * room / perSecond);
     }
 
     /** Returns how many messages may be granted. */
-    int room(long nowMillis) {
+    public int room(long nowMillis) {
         while (!recent.isEmpty() && recent.element().untilMillis <= nowMillis) {
             room += recent.remove().messages;
         }
@@ -30,11 +30,11 @@ final class RateWindow {
     }
 
     /** Returns when a window without room has some again. */
-    long opensMillis() {
+    public long opensMillis() {
         return recent.element().untilMillis;
     }
 
-    void granted(int messages, long nowMillis) {
+    public void granted(int messages, long nowMillis) {
         if (windowMillis > 0 && messages > 0) {
             room -= messages;
             recent.add(new Granted(nowMillis + windowMillis, messages));

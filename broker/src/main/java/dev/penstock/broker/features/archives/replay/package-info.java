@@ -1,0 +1,5 @@
+/** Replays, which give a group a range of its stream again, beside its live messages. */
+@NullMarked
+package dev.penstock.broker.features.archives.replay;
+
+import org.jspecify.annotations.NullMarked;

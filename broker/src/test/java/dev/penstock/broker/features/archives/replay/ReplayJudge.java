@@ -1,0 +1,107 @@
+package dev.penstock.broker.features.archives.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.broker.engine.delivery.DeliveredMessage;
+import dev.penstock.broker.features.archives.replay.RowChanges.Change;
+import dev.penstock.storage.model.Replay;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Judges what the handlers of a group get, by the changes alone. It also is a consumer that keeps rows. */
+final class ReplayJudge {
+
+    final Map<Long, Integer> rows = new HashMap<>();
+
+    private final List<Change> changes;
+    private final boolean isOrdered;
+    private final BitSet live = new BitSet();
+    private final BitSet replayed = new BitSet();
+    private final List<Change> repeatedSoFar = new ArrayList<>();
+    private int from;
+    private int to;
+    private Replay.Way way = Replay.Way.RANGE_ONLY;
+
+    ReplayJudge(List<Change> changes, boolean isOrdered) {
+        this.changes = changes;
+        this.isOrdered = isOrdered;
+    }
+
+    void begun(int first, int end, Replay.Way chosen) {
+        from = first;
+        to = end;
+        way = chosen;
+        replayed.clear();
+        repeatedSoFar.clear();
+    }
+
+    List<Change> range() {
+        return changes.subList(from, to).stream().filter(Change::isSelected).toList();
+    }
+
+    boolean hasLaterChange() {
+        List<Change> range = range();
+        return changes.subList(to, changes.size()).stream()
+                .anyMatch(later -> range.stream().anyMatch(later::meets));
+    }
+
+    boolean awaitsLive() {
+        return changes.stream().anyMatch(change -> change.isSelected() && !live.get(change.offset()));
+    }
+
+    /** @param others the messages that other handlers have */
+    void delivered(DeliveredMessage message, List<DeliveredMessage> others) {
+        Change change = changeOf(message);
+        assertThat(change.isSelected()).as("the filter selects %s", change).isTrue();
+        if (isOrdered) {
+            assertThat(others)
+                    .as("other handlers, while one gets %s", change)
+                    .noneMatch(other -> changeOf(other).meets(change));
+        }
+        if (message.isReplay() && (change.offset() < from || change.offset() >= to)) {
+            assertThat(way).as("the way that repeats %s", change).isNotEqualTo(Replay.Way.RANGE_ONLY);
+            assertThat(change.offset()).isGreaterThanOrEqualTo(to);
+        }
+    }
+
+    void handled(DeliveredMessage message) {
+        Change change = changeOf(message);
+        if (message.isReplay() && change.offset() >= to && isOrdered) {
+            assertThat(repeatedSoFar.stream().anyMatch(change::meets))
+                    .as("a reason to repeat %s", change)
+                    .isTrue();
+        }
+        finished(change, message.isReplay());
+        change.applyTo(rows);
+    }
+
+    /** Notes an acknowledgement or a dead letter. */
+    void finished(Change change, boolean isReplay) {
+        BitSet done = isReplay ? replayed : live;
+        assertThat(done.get(change.offset())).as("%s has come before", change).isFalse();
+        if (isOrdered || (isReplay && way != Replay.Way.RANGE_ONLY)) {
+            int end = isReplay ? Math.min(to, change.offset()) : change.offset();
+            for (int i = done.nextClearBit(isReplay ? from : 0); i < end; i = done.nextClearBit(i + 1)) {
+                assertThat(changes.get(i).meets(change))
+                        .as("%s has overtaken %s", change, changes.get(i))
+                        .isFalse();
+            }
+        }
+        done.set(change.offset());
+        if (isReplay) {
+            repeatedSoFar.add(change);
+        }
+    }
+
+    void done(Replay replay) {
+        assertThat(range()).allMatch(change -> replayed.get(change.offset()));
+        assertThat(replay.progress().settled()).isEqualTo(replayed.cardinality());
+    }
+
+    private Change changeOf(DeliveredMessage message) {
+        return changes.get((int) message.event().offset());
+    }
+}
