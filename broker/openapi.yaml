@@ -8836,6 +8836,7 @@ components:
             - send
             - lease
             - seek
+            - replay
             - end
             - filter
             - rows
@@ -9978,6 +9979,7 @@ components:
             - send
             - lease
             - seek
+            - replay
             - end
             - filter
             - rows
@@ -13191,6 +13193,8 @@ components:
           - BACKFILL_CHANGED
           - DOCUMENTS_CONFLICT
           - FILL_REFUSED
+          - REPLAY_REFUSED
+          - ROWS_CHANGED
           - KEY_EXISTS
           - KEY_REVOKED
           - KEY_CHANGED
@@ -14220,6 +14224,7 @@ components:
             - send
             - lease
             - seek
+            - replay
             - end
             - filter
             - rows
@@ -14541,6 +14546,7 @@ components:
             - send
             - lease
             - seek
+            - replay
             - end
             - filter
             - rows
@@ -16458,6 +16464,7 @@ components:
             - send
             - lease
             - seek
+            - replay
             - end
             - filter
             - rows

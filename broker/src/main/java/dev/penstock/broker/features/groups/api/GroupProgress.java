@@ -130,7 +130,7 @@ record GroupProgress(
                 group.ready(),
                 group.blocked(),
                 group.exhausted(),
-                group.redriven(),
+                group.redriven() - described.replayed(),
                 group.deadLetters(),
                 oldest.isPresent() ? Instant.ofEpochMilli(oldest.getAsLong()) : null,
                 group.losses().atMost(),
