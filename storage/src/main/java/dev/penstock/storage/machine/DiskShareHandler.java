@@ -4,10 +4,12 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.UnclaimedMessages;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.StreamTable;
+import dev.penstock.storage.table.UnclaimedTable;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,7 +74,11 @@ final class DiskShareHandler {
         List<Group> groups = state.groupsOf(stream.id());
         // An operator may have taken the share away since the plan.
         long allowed = DiskShareTable.get(entry.tx, stream.id()) == DiskShare.NONE ? 0 : settledTo(entry, groups, c);
-        List<BatchMetadata> batches = TrimRule.below(entry.tx, stream, allowed, TrimHandler.MAX_BATCHES);
+        long unclaimed = UnclaimedTable.oldestKept(entry.tx, stream, name -> state.group(name) != null)
+                .map(UnclaimedMessages::firstOffset)
+                .orElse(Long.MAX_VALUE);
+        List<BatchMetadata> batches =
+                TrimRule.below(entry.tx, stream, Math.min(allowed, unclaimed), TrimHandler.MAX_BATCHES);
         if (batches.isEmpty()) {
             return new Reply.Trimmed(stream.earliest(), 0, List.of(), false);
         }

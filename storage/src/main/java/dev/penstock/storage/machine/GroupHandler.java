@@ -17,6 +17,7 @@ import dev.penstock.storage.model.SqsAttributes;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.storage.model.UnclaimedMessages;
 import dev.penstock.storage.table.AttributeTable;
 import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
@@ -28,6 +29,7 @@ import dev.penstock.storage.table.SinkRecordTable;
 import dev.penstock.storage.table.SweepTable;
 import dev.penstock.storage.table.TagTable;
 import dev.penstock.storage.table.WebhookTable;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -146,6 +148,14 @@ final class GroupHandler {
         if (group.generation != c.generation()) {
             return Refusal.staleGeneration(group, c.generation());
         }
+        Optional<UnclaimedMessages> waiting =
+                group.config.queue().isPresent() ? claims.release(entry, group) : Optional.empty();
+        if (waiting.isPresent()) {
+            return Refusal.malformed(
+                    "messages wait for the queue " + waiting.get().queue()
+                            + ", which does not exist, and would be lost with the queue " + group.name
+                            + "; create that queue first, so that it gets them");
+        }
         endGeneration(entry, group);
         if (group.deadLetters > 0) {
             SweepTable.insert(entry.tx, group.id, SweepTable.DEAD_LETTERS, 0);
@@ -154,9 +164,6 @@ final class GroupHandler {
         AttributeTable.change(entry.tx, group.id, group.attributes, new TreeMap<>());
         SettingsTable.change(entry.tx, SettingsTable.ofGroup(group.id), group.config.settings(), TaggedFields.NONE);
         passed.keepTransform(entry, group);
-        if (group.config.queue().isPresent()) {
-            claims.forget(entry, group);
-        }
         MoveTable.delete(entry.tx, group.id);
         ReplayTable.delete(entry.tx, group.id);
         WebhookTable.delete(entry.tx, group.id);

@@ -121,12 +121,20 @@ final class QueueClaims {
     }
 
     /**
-     * Call this for a queue that is deleted. A FIFO queue gets the messages to both forms of its name, so it must not begin with an
-     * unclaimed one of the other form, which may be older than those that this queue has had.
+     * Prepares the deletion of a queue, or returns the messages that prevent it. A later FIFO queue would get the messages to both forms of
+     * the name, so it must not begin with an unclaimed one of the other form, which may be older than those that this queue has had.
      */
-    void forget(ApplyContext entry, Group deleted) {
-        String plain = GroupName.withoutSuffix(deleted.name);
-        UnclaimedTable.take(entry.tx, deleted.streamId, plain);
-        UnclaimedTable.take(entry.tx, deleted.streamId, GroupName.queueOf(plain, true));
+    Optional<UnclaimedMessages> release(ApplyContext entry, Group queue) {
+        String plain = GroupName.withoutSuffix(queue.name);
+        if (!queue.name.equals(plain) && !GroupName.isFifo(queue.name)) {
+            return Optional.empty();
+        }
+        String other = GroupName.queueOf(plain, queue.name.equals(plain));
+        Optional<UnclaimedMessages> waiting = UnclaimedTable.get(entry.tx, queue.streamId, other)
+                .filter(messages -> messages.canBeClaimed(name -> state.group(name) != null));
+        if (waiting.isEmpty()) {
+            UnclaimedTable.take(entry.tx, queue.streamId, other);
+        }
+        return waiting;
     }
 }

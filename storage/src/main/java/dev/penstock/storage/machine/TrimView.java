@@ -5,6 +5,7 @@ import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.UnclaimedMessages;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
@@ -13,7 +14,9 @@ import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.ReplayTable;
 import dev.penstock.storage.table.StreamTable;
 import dev.penstock.storage.table.TrimmedTimeTable;
+import dev.penstock.storage.table.UnclaimedTable;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -36,6 +39,12 @@ public final class TrimView {
                 .filter(group -> group.streamId() == streamId && group.exhausted() > 0)
                 .flatMapToLong(group -> ExhaustedTable.lowest(view, group.id(), group.generation()).stream())
                 .min();
+    }
+
+    /** Returns the oldest messages that wait for their queue to be created. A disk share keeps them. */
+    public Optional<UnclaimedMessages> oldestUnclaimed(StreamState stream) {
+        return UnclaimedTable.oldestKept(
+                view, stream, name -> GroupTable.idOf(view, name).isPresent());
     }
 
     /** True if batches of the stream exceed its retention at that log time, and no retention pin keeps them. */

@@ -1,5 +1,7 @@
 package dev.penstock.storage.model;
 
+import java.util.function.Predicate;
+
 /**
  * The messages in a stream that were sent to a queue while it did not exist. The queue gets them when it is created.
  *
@@ -15,6 +17,11 @@ public record UnclaimedMessages(String queue, long firstOffset, long lastOffset,
 
     /** The limit for one stream, because every role of the database can send to any name. */
     public static final int MAX_QUEUES = 1_000;
+
+    /** Returns whether a queue with their name can still be created. */
+    public boolean canBeClaimed(Predicate<String> isNameOfGroup) {
+        return GroupName.isValid(queue) && !queue.endsWith(".standard") && !isNameOfGroup.test(queue);
+    }
 
     public UnclaimedMessages followedBy(UnclaimedMessages later) {
         return new UnclaimedMessages(

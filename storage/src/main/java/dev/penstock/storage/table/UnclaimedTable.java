@@ -7,12 +7,15 @@ import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
+import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnclaimedMessages;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The messages to queues that do not exist. Key {@code 35 | stream id 4B | name of the queue}. */
 public final class UnclaimedTable {
@@ -36,6 +39,14 @@ public final class UnclaimedTable {
             }
         }
         return found;
+    }
+
+    /** Returns the oldest of the messages that the stream still has, and that a new queue can get. */
+    public static Optional<UnclaimedMessages> oldestKept(
+            KeyReader reader, StreamState stream, Predicate<String> isNameOfGroup) {
+        return all(reader, stream.id()).stream()
+                .filter(messages -> messages.lastOffset() >= stream.earliest() && messages.canBeClaimed(isNameOfGroup))
+                .min(Comparator.comparingLong(UnclaimedMessages::firstOffset));
     }
 
     public static void put(Transaction tx, int streamId, UnclaimedMessages messages) {

@@ -84,12 +84,41 @@ class KeptJobsTest {
     @Test
     void shouldGiveAQueueNothingOfItsEarlierLife() {
         send("jobs", "jobs.fifo");
-        create("jobs", Ordering.NONE);
+        create("jobs", Ordering.KEY);
         send("jobs");
         delete("jobs");
         send("jobs");
 
         assertThat(create("jobs", Ordering.KEY).readPosition()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldNotDeleteAQueueWhileMessagesWaitForTheOtherFormOfItsName() {
+        create("jobs", Ordering.NONE);
+        send("jobs", "jobs.fifo");
+
+        delete("jobs");
+
+        assertThat(create("jobs.fifo", Ordering.KEY).readPosition()).isEqualTo(1);
+        send("jobs");
+        assertThat(unclaimed()).as("the queue jobs still exists").isEmpty();
+        delete("jobs");
+        send("jobs");
+        assertThat(unclaimed()).extracting(UnclaimedMessages::queue).containsExactly("jobs");
+    }
+
+    @Test
+    void shouldKeepFromTheDiskShareWhatAQueueCanStillGet() {
+        f.apply(new RetentionCommand.SetRetentionWithShare(
+                new RetentionCommand.SetRetention(1, Retention.UNLIMITED), 70));
+        send("no name");
+        send("jobs");
+
+        f.apply(new RetentionCommand.TrimAcknowledged(1, 2, List.of()));
+
+        GroupState queue = create("jobs", Ordering.NONE);
+        assertThat(queue.readPosition()).isEqualTo(1);
+        assertThat(queue.losses().atMost()).isZero();
     }
 
     @Test

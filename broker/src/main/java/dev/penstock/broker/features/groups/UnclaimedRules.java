@@ -6,7 +6,6 @@ import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.Subject;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnclaimedMessages;
 import java.util.List;
@@ -27,7 +26,8 @@ public final class UnclaimedRules {
         Map<String, List<UnclaimedMessages>> byStream = new TreeMap<>();
         for (StreamState stream : view.streams()) {
             List<UnclaimedMessages> named = view.unclaimed(stream.id()).stream()
-                    .filter(one -> wallMillis - one.lastWallMillis() < SHOWN_MILLIS || isFree(view, one.queue()))
+                    .filter(one -> wallMillis - one.lastWallMillis() < SHOWN_MILLIS
+                            || one.canBeClaimed(name -> view.group(name).isPresent()))
                     .map(one -> new UnclaimedMessages(
                             one.queue(),
                             stream.shown(one.firstOffset()),
@@ -40,12 +40,6 @@ public final class UnclaimedRules {
             }
         }
         return byStream;
-    }
-
-    private static boolean isFree(MachineView view, String queue) {
-        return GroupName.isValid(queue)
-                && !queue.endsWith(".standard")
-                && view.group(queue).isEmpty();
     }
 
     public static List<Finding> evaluate(StateSurvey state) {

@@ -4,7 +4,6 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DiskShare;
-import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,10 +53,7 @@ public final class AcknowledgedTrims {
                         .toList(),
                 more,
                 Math.max(0, total - limit),
-                trims.stream()
-                        .flatMap(trim -> trim.holder().stream())
-                        .map(GroupState::name)
-                        .toList());
+                trims.stream().flatMap(trim -> trim.holder().stream()).toList());
     }
 
     private List<StreamTrim> exceeded(MachineView view, long usableBytes, long total) {

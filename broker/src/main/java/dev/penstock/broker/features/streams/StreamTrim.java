@@ -11,6 +11,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.UnclaimedMessages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,6 +38,7 @@ final class StreamTrim {
     private final long limitBytes;
     private final ArrayDeque<BatchExtent> batches;
     private final BatchCache cache;
+    private final Optional<UnclaimedMessages> unclaimed;
     /** Sorted by their low watermarks. */
     private final List<Reader> readers;
     /** Empty for a group whose filter does not say what it needs. */
@@ -45,6 +47,7 @@ final class StreamTrim {
     private long to;
     private long work;
     private @Nullable GroupState holder;
+    private boolean hasReachedUnclaimed;
 
     StreamTrim(MachineView view, StreamState stream, long limitBytes, List<BatchExtent> oldest, BatchCache cache) {
         this.view = view;
@@ -52,6 +55,7 @@ final class StreamTrim {
         this.limitBytes = limitBytes;
         this.batches = new ArrayDeque<>(oldest);
         this.cache = cache;
+        this.unclaimed = view.trims().oldestUnclaimed(stream);
         this.to = stream.earliest();
         this.readers = view.groups().stream()
                 .filter(group -> group.streamId() == stream.id())
@@ -70,21 +74,29 @@ final class StreamTrim {
     }
 
     boolean canGoOn() {
-        return holder == null && !batches.isEmpty();
+        return holder == null && !hasReachedUnclaimed && !batches.isEmpty();
     }
 
     long oldestStampMillis() {
         return batches.getFirst().stampMillis();
     }
 
-    /** A group that needs the oldest batch that is left. */
-    Optional<GroupState> holder() {
-        return Optional.ofNullable(holder);
+    /** Names a group or a missing queue that needs the oldest batch that is left. */
+    Optional<String> holder() {
+        return hasReachedUnclaimed
+                ? unclaimed.map(messages -> "the missing queue " + messages.queue())
+                : Optional.ofNullable(holder).map(GroupState::name);
     }
 
     /** Adds the oldest batch to the trim and returns its size; returns 0 if a group needs it. */
     long takeOldest() {
         BatchExtent batch = batches.getFirst();
+        if (unclaimed
+                .filter(messages -> messages.firstOffset() < batch.endOffset())
+                .isPresent()) {
+            hasReachedUnclaimed = true;
+            return 0;
+        }
         boolean wasRead = false;
         for (Reader reader : readers) {
             if (reader.lowWatermark() >= batch.endOffset()) {

@@ -10,6 +10,7 @@ import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
@@ -143,6 +144,19 @@ class DiskShareTaskTest {
         assertThat(stream("crm").earliest()).isEqualTo(3);
         assertThat(List.of(group("unused").losses(), group("customers").losses()))
                 .containsOnly(Losses.NONE);
+    }
+
+    @Test
+    void shouldKeepAMessageToAQueueThatIsMissing() {
+        apply(new Command.RaiseFeatureLevel(Feature.KEPT_JOBS.level()));
+        insert(main, 2);
+        main.message("penstock:q:jobs", "work", 7, 1, SendOptions.NONE);
+        insert(main, 2);
+        diskBytes = 0;
+
+        settle();
+
+        assertThat(stream("main").earliest()).isEqualTo(2);
     }
 
     @Test
