@@ -6,6 +6,7 @@ import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.ApiKeyState;
 import dev.penstock.storage.table.ApiKeyTable;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +26,13 @@ final class ApiKeyHandler {
 
     private static final byte[] NOTHING = new byte[0];
 
-    Reply put(ApplyContext entry, KeyCommand.PutKey c) {
+    Reply put(ApplyContext entry, KeyCommand.PutKey c, boolean keepsOverlaps) {
         String fault = faultOf(c);
         if (fault != null) {
             return Refusal.malformed(fault);
         }
         Optional<ApiKeyState> known = ApiKeyTable.get(entry.tx, c.id());
-        return c.revision() == KeyCommand.PutKey.NEW ? create(entry, c, known) : rotate(entry, c, known);
+        return c.revision() == KeyCommand.PutKey.NEW ? create(entry, c, known) : rotate(entry, c, known, keepsOverlaps);
     }
 
     private static Reply create(ApplyContext entry, KeyCommand.PutKey c, Optional<ApiKeyState> known) {
@@ -67,7 +68,8 @@ final class ApiKeyHandler {
         return new Reply.KeyChanged(c.id(), entry.index, 0);
     }
 
-    private static Reply rotate(ApplyContext entry, KeyCommand.PutKey c, Optional<ApiKeyState> known) {
+    private static Reply rotate(
+            ApplyContext entry, KeyCommand.PutKey c, Optional<ApiKeyState> known, boolean keepsOverlaps) {
         if (known.isEmpty()) {
             return unknown(c.id());
         }
@@ -83,6 +85,12 @@ final class ApiKeyHandler {
         }
         boolean overlaps = c.overlapMillis() > 0;
         long until = overlaps ? entry.after(c.overlapMillis()) : 0;
+        byte[] previous = overlaps ? old.secret() : NOTHING;
+        // Each encryption gives other bytes, so the stored ones mean that only the scopes change.
+        if (keepsOverlaps && Arrays.equals(c.secret(), old.secret())) {
+            until = old.previousUntilMillis();
+            previous = old.previousSecret();
+        }
         ApiKeyTable.update(
                 entry.tx,
                 new ApiKeyState(
@@ -90,7 +98,7 @@ final class ApiKeyHandler {
                         entry.index,
                         false,
                         c.secret(),
-                        overlaps ? old.secret() : NOTHING,
+                        previous,
                         until,
                         c.scopes(),
                         old.createdWallMillis(),

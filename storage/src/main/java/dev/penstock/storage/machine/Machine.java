@@ -279,7 +279,8 @@ public final class Machine {
             case UPDATE_WEBHOOK -> parts.update(entry, (GroupCommand.UpdateWebhook) command);
             case CREATE_GROUP_WITH_PARTS -> parts.create(entry, (GroupCommand.CreateGroupWithParts) command);
             case UPDATE_GROUP_WITH_PARTS -> parts.update(entry, (GroupCommand.UpdateGroupWithParts) command);
-            case PUT_KEY -> keys.put(entry, (KeyCommand.PutKey) command);
+            case PUT_KEY ->
+                keys.put(entry, (KeyCommand.PutKey) command, state.counters().supports(Feature.KEPT_OVERLAP));
             case REVOKE_KEY -> keys.revoke(entry, (KeyCommand.RevokeKey) command);
             case GRANT -> grants.grant(entry, (Command.Grant) command);
             case GRANT_ATTEMPT -> attempts.grant(entry, (Command.GrantAttempt) command);

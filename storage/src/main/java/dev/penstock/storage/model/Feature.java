@@ -69,6 +69,7 @@ public enum Feature {
             "Unclaimed messages (`35`), the retention 0 of a queue, and dead letters for messages that still fail at the end of a queue's retention."),
     COARSE_ORDER(11, "The columns of a key that the version of a table leaves out of the order."),
     TABLE_TRAITS(11, "The traits in the version of a table, which say whether its events tell all its rows."),
+    KEPT_OVERLAP(11, "A `PutKey` with the stored secret changes only the scopes, and keeps the previous secret."),
     OPEN_ATTEMPTS(11, "Receive attempts that are stored only until their client uses a receipt (`36`)."),
     WEBHOOK_TAKEOVER(11, "A new leader releases the leases of webhooks, because a former one begins no more requests."),
     SKIPPED_LATE_ROWS(11, "The setting `late_rows` of timers."),

@@ -119,7 +119,7 @@ final class CommandGenerator {
             return new KeyCommand.RevokeKey(id, random.nextInt(3) > 0);
         }
         long revision = random.nextBoolean() ? -1 : model.keys.revision(id) - (rarely() ? 1 : 0);
-        byte[] secret = new byte[rarely() ? 0 : 2];
+        byte[] secret = new byte[rarely() ? 0 : 4];
         random.nextBytes(secret);
         return new KeyCommand.PutKey(
                 id, revision, secret, List.of("consume:" + random.nextInt(3)), random.nextInt(3) * 50L);

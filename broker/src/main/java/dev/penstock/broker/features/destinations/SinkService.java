@@ -300,21 +300,18 @@ public final class SinkService {
     /** @param overlapMillis how long the old signing secret of the webhook signs too */
     public CompletableFuture<Long> rotate(String name, SigningSecret secret, long overlapMillis) {
         StoredSink webhook = webhookNamed(name);
-        long now = destinations.ports().wallClock().millis();
-        if (overlapMillis > 0
-                && webhook.row()
-                        .filter(row -> now < row.effective().previousUntilWallMillis())
-                        .isPresent()) {
-            throw new Refused(
-                    ErrorCode.GROUP_CHANGED,
-                    "the secret of the webhook '" + name
-                            + "' was rotated already, and another rotation would end the old one, which its endpoint may still use."
-                            + " Wait until the overlap has ended. Or pause the webhook, rotate with --overlap 0, give the endpoint the new secret, and resume it");
-        }
         SettingValues values = SettingValues.NONE
                 .with(EndpointSettings.SECRET, secret.reveal())
                 .with(EndpointSettings.OVERLAP, overlapMillis);
         return update(name, new Change(webhook.group().id(), NO_CHANGE, values));
+    }
+
+    /** Refuses a signing secret as an update of the webhook would. */
+    public void checkSecret(String name, String secret) {
+        StoredSink webhook = webhookNamed(name);
+        StoredForm.Write unused = destinations
+                .form(webhook.type())
+                .change(webhook, SettingValues.NONE.with(EndpointSettings.SECRET, secret));
     }
 
     /** Leaves the destination as it is, after a gap or with stale tables. */

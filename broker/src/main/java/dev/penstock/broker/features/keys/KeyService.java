@@ -11,6 +11,7 @@ import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ApiKeyState;
+import dev.penstock.storage.model.Feature;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -87,20 +88,40 @@ public final class KeyService {
         }
     }
 
-    /** Creates or changes a key with a supplied secret. The present one stays valid for {@code overlapMillis}. */
-    public CompletableFuture<Issued> put(String id, String secret, List<String> scopes, long overlapMillis) {
+    /** Creates or changes a key with a supplied secret. If that is a new one, the present one stays valid for the default overlap. */
+    public CompletableFuture<Issued> put(String id, String secret, List<String> scopes) {
         try {
             refuseConfigured(id);
-            long revision = list().stream()
-                    .map(Listed::key)
-                    .filter(key -> key.id().equals(id))
-                    .mapToLong(ApiKeyState::revision)
-                    .findFirst()
-                    .orElse(KeyCommand.PutKey.NEW);
-            return store(id, revision, secret, scopes, overlapMillis);
+            ApiKeyState key = find(id).orElse(null);
+            if (key == null) {
+                return store(id, KeyCommand.PutKey.NEW, secret, scopes, 0);
+            }
+            requireKeptOverlap(id, secret);
+            return isSecret(id, key.secret(), secret)
+                    ? store(id, key.revision(), secret, key.secret(), scopes, 0)
+                    : store(id, key.revision(), secret, scopes, DEFAULT_OVERLAP_MILLIS);
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
+    }
+
+    /** Throws {@link Refused} if {@link #put} would end a secret that is still valid. A return to the previous secret ends none. */
+    public void requireKeptOverlap(String id, String secret) {
+        ApiKeyState key = find(id).orElse(null);
+        if (key == null || listed(key).previousMillis() == 0 || isSecret(id, key.previousSecret(), secret)) {
+            return;
+        }
+        if (!isSecret(id, key.secret(), secret) || !Feature.KEPT_OVERLAP.isIn(state.featureLevel())) {
+            throw new Refused(
+                    ErrorCode.KEY_CHANGED,
+                    "this change would end the old secret of the key '" + id
+                            + "', which programs may still use. If none does, run `penstock keys revoke " + id
+                            + " --previous` first, or else wait until the overlap has ended");
+        }
+    }
+
+    private boolean isSecret(String id, byte[] stored, String secret) {
+        return masterKey.flatMap(master -> master.decrypt(id, stored)).equals(Optional.of(secret));
     }
 
     public boolean isConfigured(String id) {
@@ -170,7 +191,11 @@ public final class KeyService {
 
     private CompletableFuture<Issued> store(
             String id, long revision, String secret, List<String> scopes, long overlapMillis) {
-        byte[] encrypted = usableMasterKey().encrypt(id, secret, random);
+        return store(id, revision, secret, usableMasterKey().encrypt(id, secret, random), scopes, overlapMillis);
+    }
+
+    private CompletableFuture<Issued> store(
+            String id, long revision, String secret, byte[] encrypted, List<String> scopes, long overlapMillis) {
         return commands.execute(
                 new KeyCommand.PutKey(id, revision, encrypted, scopes, overlapMillis), (index, reply) -> {
                     CommandExecutor.expect(Reply.KeyChanged.class, reply);
@@ -200,12 +225,13 @@ public final class KeyService {
 
     private ApiKeyState known(String id) {
         refuseConfigured(id);
+        return find(id).orElseThrow(
+                        () -> new Refused(ErrorCode.UNKNOWN_KEY, "expected a known key, but there is no '" + id + "'"));
+    }
+
+    private Optional<ApiKeyState> find(String id) {
         try (MachineView view = state.openView()) {
-            return view.apiKeys().stream()
-                    .filter(key -> key.id().equals(id))
-                    .findFirst()
-                    .orElseThrow(() ->
-                            new Refused(ErrorCode.UNKNOWN_KEY, "expected a known key, but there is no '" + id + "'"));
+            return view.apiKeys().stream().filter(key -> key.id().equals(id)).findFirst();
         }
     }
 

@@ -92,7 +92,7 @@ class ResourceRoundTripTest {
             groups | name: '%s', accept: [missed_events, unknown_names] | mode: rows | ordering: key, key_columns: {'t_*.a': [b, a]} | start: earliest | dead_letter_group: dead
             groups | name: '%s', accept: [unknown_names] | filter: {tables: [public.*, audit.log], actions: [update, insert]} | filter: {where: "record.a == '#'"}
             queues | name: '%s' | ordering: key, content_based_deduplication: true | attributes: {KmsDataKeyReusePeriodSeconds: 60} | attributes: {SqsManagedSseEnabled: true}
-            webhooks | name: '%s', url: 'http://127.0.0.1:1/a' | secret: {env: SECRET} | headers: {X-A: 1, x_a: {env: SECRET}} | proxy: none
+            webhooks | name: '%s', url: 'http://127.0.0.1:1/a' | secret: {env: SIGNING} | headers: {X-A: 1, x_a: {env: SECRET}} | proxy: none
             webhooks | name: '%s', url: 'http://127.0.0.1:1/b' | path: "'/' + id" | envelope: data | event_headers: {X-Id: id} | transform: {format: row} | filter: {actions: [read]}
             sinks | name: '%s', type: kafka, brokers: ['127.0.0.1:1'], create_topics: true | sasl: plain, user: me, password: {env: SECRET} | topic: "'t'"
             sinks | name: '%s', type: postgres, database: 'postgres://me@127.0.0.1/copy', accept: [missing_old_values] | password: {env: SECRET} | transform: {mask: {audit.log: [line]}} | mirror: false
@@ -113,6 +113,8 @@ class ResourceRoundTripTest {
         Random random = new Random(seed);
         try (ResourceNode cluster = new ResourceNode(home);
                 ResourceNode rebuilt = new ResourceNode(home)) {
+            // A third secret would be refused during the overlap of the first two.
+            cluster.environment.put("SIGNING", secret(random));
             String exported = "";
             for (int round = 0; round < 4; round++) {
                 cluster.environment.put("SECRET", secret(random));

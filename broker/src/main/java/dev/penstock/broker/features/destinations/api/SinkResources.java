@@ -128,6 +128,9 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         consumers.check(change, config, checks);
         SinkService.Wanted sink = wanted(resource);
         sinks.check(sink);
+        if (kind == Kind.WEBHOOK && !change.creates() && change.patch().hasNonNull("secret")) {
+            checks.attempt("secret", () -> sinks.checkSecret(resource.name(), resource.text("secret")));
+        }
         consumers.checkRisks(change, sinks.withDefaultsOfType(sink), checks);
     }
 

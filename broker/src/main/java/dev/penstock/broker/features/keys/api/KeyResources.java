@@ -55,6 +55,7 @@ public record KeyResources(KeyService keys, StoredValues values) implements Reso
                                 known.key().revoked() && known.key().id().equals(key.name())),
                 "id",
                 "the key with this id is revoked; choose another id");
+        checks.attempt("", () -> keys.requireKeptOverlap(key.name(), key.text("secret")));
     }
 
     @Override
@@ -62,17 +63,14 @@ public record KeyResources(KeyService keys, StoredValues values) implements Reso
         if (change.action() == Change.Action.DELETE) {
             return List.of("The key is revoked, and its id cannot be used again.");
         }
-        return change.effectsOfMembers(member -> member.equals("secret")
-                ? "The present secret stays valid for 12 hours."
-                : "The scopes apply at once, and the secret from before an earlier rotation stops working.");
+        return change.effectsOfMembers(member ->
+                member.equals("secret") ? "The present secret stays valid for 12 hours." : "The scopes apply at once.");
     }
 
     @Override
     public void write(Change change, Run run) {
         Resource key = change.resource();
-        long overlapMillis = change.members().contains("secret") ? KeyService.DEFAULT_OVERLAP_MILLIS : 0;
-        keys.put(key.name(), key.text("secret"), key.texts("scopes"), overlapMillis)
-                .join();
+        keys.put(key.name(), key.text("secret"), key.texts("scopes")).join();
     }
 
     @Override

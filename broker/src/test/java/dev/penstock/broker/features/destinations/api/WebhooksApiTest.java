@@ -78,6 +78,7 @@ class WebhooksApiTest {
 
         assertThat(call(409, "POST", "/hook/rotate-secret", "{}").path("detail").asText())
                 .contains("--overlap 0");
+        call(409, "PATCH", "/hook", "{\"secret\":\"whsec_" + "3".repeat(32) + "\"}");
 
         call(200, "POST", "/hook/rotate-secret", "{\"overlap\":0}");
         call(200, "POST", "/hook/rotate-secret", "{}");

@@ -135,6 +135,9 @@ public final class EndpointRow implements StoredForm {
                 .filter(secret -> !decrypt(name, present).equals(Optional.of(secret)))
                 .ifPresent(secret -> {
                     long overlap = present.length == 0 ? 0 : given.getOrDefault(OVERLAP);
+                    if (overlap > 0) {
+                        requireKeptOverlap(name, before.webhook(), secret);
+                    }
                     row.secret(encrypt(name, secret))
                             .previousSecret(overlap > 0 ? present : new byte[0])
                             .previousUntilWallMillis(overlap > 0 ? wallClock.millis() + overlap : 0);
@@ -143,6 +146,20 @@ public final class EndpointRow implements StoredForm {
         GroupParts parts =
                 GroupParts.ofWebhook(before.revision(), row.build(), transport(name, before.transport(), given));
         return new Write(fields, parts, newUrl.isPresent() || !fields.isEmpty());
+    }
+
+    /** A return to the previous secret ends none, and one that cannot be decrypted signs nothing. */
+    private void requireKeptOverlap(String name, Webhook before, String secret) {
+        if (wallClock.millis() < before.previousUntilWallMillis()
+                && decrypt(name, before.previousSecret())
+                        .filter(previous -> !previous.equals(secret))
+                        .isPresent()) {
+            throw new Refused(
+                    ErrorCode.GROUP_CHANGED,
+                    "the secret of the webhook '" + name
+                            + "' was rotated already, and another secret would end the old one, which its endpoint may still use."
+                            + " Wait until the overlap has ended. Or pause the webhook, rotate with --overlap 0, give the endpoint the new secret, and resume it");
+        }
     }
 
     private static <T> Optional<T> changed(SettingValues given, Setting<T> setting) {
