@@ -8389,6 +8389,8 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
+            - hidden_action
+            - key_spelling
           description: "The risks to run on purpose, which are otherwise refused."
       additionalProperties: false
     Database:
@@ -8785,7 +8787,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -9037,7 +9041,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused. A timer has only time_zone."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling."
         columns:
           type: array
           items:
@@ -9267,6 +9273,7 @@ components:
           - replica_identity
           - query
           - time_zone
+          - key_spelling
         status:
           type: string
           enum:
@@ -9928,7 +9935,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -10194,7 +10203,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Null restores the default."
         ordering:
           type: string
           enum:
@@ -10796,7 +10807,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -10957,7 +10970,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         until:
           $ref: "#/components/schemas/Start"
           description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
@@ -11150,7 +11165,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11295,7 +11312,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11439,7 +11458,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11590,7 +11611,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11747,7 +11770,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11888,7 +11913,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12067,7 +12094,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12205,7 +12234,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12328,7 +12359,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12389,7 +12422,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused. A timer has only time_zone. Default: [], none."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Default: [], none."
         columns:
           type: array
           items:
@@ -12536,7 +12571,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12722,7 +12759,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
       additionalProperties: false
       required:
       - name
@@ -12890,7 +12929,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
         type:
           type: string
           enum:
@@ -13446,6 +13487,8 @@ components:
           - unordered_destination
           - destination_rules
           - time_zone
+          - hidden_action
+          - key_spelling
           description: The name with which `accept` allows it.
         cause:
           type: string
@@ -13637,6 +13680,8 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
+            - hidden_action
+            - key_spelling
           description: "With `shared_backfill`, several consumers may get the rows."
       additionalProperties: false
     RetentionLimits:
@@ -14290,6 +14335,8 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
+            - hidden_action
+            - key_spelling
           description: The risks that it runs on purpose.
         warnings:
           type: array
@@ -14467,7 +14514,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Null restores the default."
       additionalProperties: true
       description: It may also have the settings of the sink's type. Null restores the default of one.
     SinkGap:
@@ -15068,6 +15117,8 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
+            - hidden_action
+            - key_spelling
           description: "With `shared_backfill`, several consumers may get the rows."
       required:
       - table
@@ -15655,7 +15706,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused. A timer has only time_zone. Null restores the default."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Null restores the default."
         columns:
           type: array
           items:
@@ -15744,7 +15797,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused. A timer has only time_zone. Default: [], none."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Default: [], none."
         columns:
           type: array
           items:
@@ -16530,6 +16585,8 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
+            - hidden_action
+            - key_spelling
           description: The risks that it runs on purpose.
         warnings:
           type: array
@@ -16796,7 +16853,9 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
+            - hidden_action
+            - key_spelling
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Null restores the default."
       additionalProperties: false
     Webhooks:
       type: object

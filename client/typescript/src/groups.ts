@@ -23,7 +23,7 @@ export interface Filter {
 }
 
 /** A way to get a wrong result, which the node refuses unless `accept` names it. */
-export type Risk = 'missing_old_values' | 'missing_large_values' | 'unknown_names' | 'missed_events' | 'unordered_tables';
+export type Risk = 'missing_old_values' | 'missing_large_values' | 'unknown_names' | 'missed_events' | 'unordered_tables' | 'hidden_action';
 
 /** Settings of a consumer group; the HTTP API explains them. */
 export interface GroupSettings {

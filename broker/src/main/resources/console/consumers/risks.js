@@ -17,6 +17,7 @@ const MEANINGS = {
     unordered_destination: 'An old state of a row can arrive after a newer one.',
     destination_rules: 'The copy can differ from its source.',
     time_zone: 'Rows fire at the wrong hour, unless the column has times in UTC.',
+    key_spelling: 'A row whose key gets another spelling counts as two rows.',
 };
 
 /** @param {string} stream @param {Api.RefusedRisk[]} risks */

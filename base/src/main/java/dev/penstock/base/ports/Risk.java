@@ -23,7 +23,11 @@ public enum Risk {
     /** Triggers or policies of the destination change what a copy gets. */
     DESTINATION_RULES,
     /** A timer may read local times as UTC. */
-    TIME_ZONE;
+    TIME_ZONE,
+    /** Its body or format makes a delete look like a new row. Without this word it is not refused, but gets only the actions of rows. */
+    HIDDEN_ACTION,
+    /** It tells rows apart by the text of a key, although Postgres takes several texts for the same key. */
+    KEY_SPELLING;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -20,6 +20,11 @@ public interface SourceView {
     /** The tables as last seen; {@link Published#UNKNOWN} if this node does not read the source. */
     Published published(String source);
 
+    /** Returns {@link #published} if that is known, and otherwise what the stored versions of the tables tell, which every node has. */
+    default Published lastSeen(String source) {
+        return published(source);
+    }
+
     /** Completes when {@link #published} has been read again; late or never if the source stops meanwhile. */
     default CompletableFuture<Void> refreshPublished(String source) {
         return CompletableFuture.completedFuture(null);

@@ -42,7 +42,6 @@ import dev.penstock.raft.state.Repair;
 import dev.penstock.raft.state.RestoredState;
 import dev.penstock.raft.state.SpareFiles;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.setup.LeftOutTables;
 import dev.penstock.replicator.setup.SourcePreflight;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -326,9 +325,7 @@ public final class Node implements AutoCloseable {
             SourcePreflight.Result checked = SourcePreflight.examine(source);
             checked.problems().forEach(problem -> problems.add(problem.detail()));
             if (problems.isEmpty()) {
-                LeftOutTables.refusal(source, List.of())
-                        .or(() -> NewSourceRules.refusal(source, checked))
-                        .ifPresent(problems::add);
+                NewSourceRules.refusalOfConfigured(source, checked).ifPresent(problems::add);
             }
         }
         if (!problems.isEmpty()) {

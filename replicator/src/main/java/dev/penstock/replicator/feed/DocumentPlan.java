@@ -22,9 +22,14 @@ import java.util.stream.Stream;
  * @param tables in the order of {@link DocumentTree#all()}
  * @param types those that are not built in
  * @param leftOut the {@linkplain #idOf ids} of the published columns that are not shown
+ * @param leftOutOfOrder the columns of the root's key that {@link KeySpelling#leftOutOfOrder} names
  */
 public record DocumentPlan(
-        TableName name, List<JoinedTable> tables, Map<Integer, TypeDefinition> types, List<Long> leftOut) {
+        TableName name,
+        List<JoinedTable> tables,
+        Map<Integer, TypeDefinition> types,
+        List<Long> leftOut,
+        List<String> leftOutOfOrder) {
 
     /** Above all attribute numbers. */
     private static final long FIRST_ID_OF_JOINS = 1L << 16;

@@ -50,6 +50,11 @@ public enum KeySpelling {
         };
     }
 
+    /** Returns whether applications write one value of this type in several ways as a matter of course. */
+    public static boolean ignoresCase(ColumnType type) {
+        return type.kind() == ColumnType.Kind.OTHER && type.name().equals("citext");
+    }
+
     /** Of the arrays only that of numeric itself has one, and not that of a domain. */
     private static boolean hasNormalForm(ColumnType type) {
         return type.array()

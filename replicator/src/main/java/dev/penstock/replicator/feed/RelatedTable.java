@@ -22,8 +22,13 @@ public record RelatedTable(
         boolean hasSchemaPrivilege,
         boolean hidesRows) {
 
-    /** @param readable whether the source's role may select it */
-    public record Column(String name, boolean nullable, boolean readable) {}
+    /**
+     * @param readable whether the source's role may select it
+     * @param nondeterministic whether it has such a collation
+     * @param hasSpellings whether it ignores case, or has {@link KeySpelling#SEVERAL} spellings of a value for another reason
+     */
+    public record Column(
+            String name, boolean nullable, boolean readable, boolean nondeterministic, boolean hasSpellings) {}
 
     /** A valid index without a condition. An expression among its columns has an empty name. */
     public record Index(List<String> columns, boolean unique) {}

@@ -1,8 +1,10 @@
 package dev.penstock.replicator.versions;
 
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -136,6 +138,11 @@ final class KnownTables {
                                 truncatedBy.getOrDefault(seen.relation().oid(), 0),
                                 isSupported)
                         .make(tableId, replaces));
+    }
+
+    /** The same for a table of documents. */
+    Migration compare(DocumentPlan plan, Lsn lsn, long micros) {
+        return derived.compare(plan, lastNumber + 1, lsn, micros, isSupported.test(Feature.COARSE_ORDER));
     }
 
     /** Returns a preview of the table if the catalog has names for it that no version has yet. */

@@ -152,8 +152,7 @@ public final class TableVersions {
     /** Gives a table of documents the version that its plan calls for. */
     public void derive(DocumentPlan plan, Marker marker, long nowNanos) {
         known.derived().replacedBy(plan).ifPresent(this::dropDerived);
-        Migration migration =
-                known.derived().compare(plan, known.lastNumber() + 1, marker.at.commitLsn(), marker.commitMicros);
+        Migration migration = known.compare(plan, marker.at.commitLsn(), marker.commitMicros);
         if (migration.needsVersion()) {
             apply(migration, Optional.of(marker), nowNanos);
         }

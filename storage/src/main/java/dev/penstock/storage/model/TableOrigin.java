@@ -125,6 +125,12 @@ public record TableOrigin(
      * @param joined the oids of the other tables by their places; empty below feature level 9
      */
     public static TableOrigin derived(Lsn lsn, long micros, long root, Map<Integer, Long> joined) {
+        return derived(lsn, micros, root, joined, List.of());
+    }
+
+    /** The same, for documents whose key has columns that are {@linkplain Terms#leftOutOfOrder left out of the order}. */
+    public static TableOrigin derived(
+            Lsn lsn, long micros, long root, Map<Integer, Long> joined, List<String> leftOutOfOrder) {
         return new TableOrigin(
                 lsn,
                 micros,
@@ -138,6 +144,6 @@ public record TableOrigin(
                 0,
                 0,
                 Partitions.NONE,
-                new Terms(0, joined, 0, 0));
+                new Terms(0, joined, 0, 0).leavingOutOfOrder(leftOutOfOrder));
     }
 }

@@ -24,7 +24,8 @@ public record DocumentFinding(
         INDEX,
         REPLICA_IDENTITY,
         QUERY,
-        TIME_ZONE
+        TIME_ZONE,
+        KEY_SPELLING
     }
 
     public enum Status {

@@ -288,10 +288,10 @@ public final class DocumentService implements AutoCloseable {
                             .map(finding -> (finding.fails() ? "" : "warning: ") + finding.sentence())
                             .collect(Collectors.joining("\n")));
         }
-        ZoneCheck.requireKnownZone(
-                wanted.request(),
-                trial,
-                find(wanted.name()).map(one -> today(one).root()));
+        Optional<DocumentTree> before =
+                find(wanted.name()).map(one -> today(one).root());
+        ZoneCheck.requireKnownZone(wanted.request(), trial, before);
+        SpellingCheck.requireAccepted(wanted.request(), trial, before);
         return trial;
     }
 

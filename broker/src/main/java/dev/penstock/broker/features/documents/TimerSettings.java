@@ -81,7 +81,7 @@ public final class TimerSettings {
                     Feature.ACCEPTED_RISKS,
                     AcceptedRisks.SETTING.name(),
                     AcceptedRisks.SETTING.type(),
-                    "Risks to run on purpose, which are otherwise refused. A timer has only time_zone.")
+                    "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling.")
             .byDefault(Set.of(), "none")
             .as(Setting.OptionForm.SPLIT)
             .safe();
@@ -147,8 +147,11 @@ public final class TimerSettings {
 
     /** Returns whether nobody has said which zone the column has. */
     static boolean assumesZone(SettingValues values) {
-        return values.getOrDefault(TIME_ZONE).equals(DEFAULT_ZONE)
-                && !values.getOrDefault(ACCEPT).contains(Risk.TIME_ZONE);
+        return values.getOrDefault(TIME_ZONE).equals(DEFAULT_ZONE) && !accepts(values, Risk.TIME_ZONE);
+    }
+
+    static boolean accepts(SettingValues values, Risk risk) {
+        return values.getOrDefault(ACCEPT).contains(risk);
     }
 
     private static String limitText(long millis) {

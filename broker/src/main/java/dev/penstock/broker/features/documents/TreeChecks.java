@@ -64,6 +64,7 @@ final class TreeChecks {
                     .map(table -> new TreeChecks(table, root, publication, role).all())
                     .orElseGet(() -> List.of(failure(Check.TABLE, "there is no table " + name.text()))));
         }
+        new SpellingCheck(catalog).of(root).forEach(findings::add);
         findings.sort(Comparator.comparing(DocumentFinding::status));
         return findings;
     }

@@ -9,12 +9,14 @@ import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.features.sources.warnings.FilterWarnings;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
+import dev.penstock.broker.features.sources.warnings.SpellingWarnings;
 import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.expressions.ValueExpression;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transform;
+import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -31,13 +33,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Checks filters and transforms against what their source publishes, which only the leader knows. Thread-safe. */
+/**
+ * Checks filters and transforms against what their source publishes, which only the leader knows, and only while it reads the source. Otherwise
+ * a new reader is judged by the tables as they were last seen. Thread-safe.
+ */
 public final class FilterCheck {
 
     /** Postgres does not list the publication while one of its tables is locked. */
     private static final long REFRESH_TIMEOUT_MILLIS = 2_000;
 
-    /** A request waits this long for a source that is connecting. After that its reader is checked only for the alerts. */
+    /** A request waits this long for a source that is connecting. After that its reader is judged by the stored tables. */
     private static final long OPENING_MILLIS = 5_000;
 
     private static final long POLL_MILLIS = 50;
@@ -152,7 +157,8 @@ public final class FilterCheck {
         return transform.columns().hides()
                 ? new GroupNeeds(
                         List.of(),
-                        names(transform, config.filter(), filter, source).untraceable())
+                        names(transform, config.filter(), filter, source, sources.published(source))
+                                .untraceable())
                 : GroupNeeds.MET;
     }
 
@@ -169,7 +175,8 @@ public final class FilterCheck {
                                         filter,
                                         GroupSettings.transformOf(config),
                                         sinkExpressions.apply(config),
-                                        source))
+                                        source,
+                                        published))
                 .orElse(List.of());
     }
 
@@ -187,7 +194,10 @@ public final class FilterCheck {
 
     /** Returns the filter with the names that the published tables and their columns have today. */
     public GroupFilter today(GroupFilter filter, String source) {
-        Published published = sources.published(source);
+        return today(filter, source, sources.published(source));
+    }
+
+    private GroupFilter today(GroupFilter filter, String source, Published published) {
         return filter.today(
                 migrations.names(source),
                 table -> !published.known() || published.columns().containsKey(table.text()));
@@ -200,12 +210,18 @@ public final class FilterCheck {
      */
     public List<Warning> warnings(
             GroupConfig config, Transform transform, Map<String, ValueExpression> ofSink, String source) {
-        return warnings(
-                config,
-                GroupFilter.compile(config),
-                transform,
-                ofSink.isEmpty() ? sinkExpressions.apply(config) : ofSink,
-                source);
+        GroupFilter filter = GroupFilter.compile(config);
+        Map<String, ValueExpression> expressions = ofSink.isEmpty() ? sinkExpressions.apply(config) : ofSink;
+        Published published = sources.published(source);
+        List<Warning> certain = warnings(config, filter, transform, expressions, source, published);
+        if (published.known()) {
+            return certain;
+        }
+        Stream<Warning> ofStored =
+                warnings(config, filter, transform, expressions, source, sources.lastSeen(source)).stream()
+                        .filter(warning -> warning.hazard().isPresent() && !certain.contains(warning))
+                        .map(Warning::asLastSeen);
+        return Stream.concat(certain.stream(), ofStored).toList();
     }
 
     /** Returns the warnings of a reader that has no group. */
@@ -218,11 +234,14 @@ public final class FilterCheck {
             GroupFilter filter,
             Transform transform,
             Map<String, ValueExpression> expressions,
-            String source) {
-        Published published = sources.published(source);
-        TransformNames names = names(transform, config.filter(), filter, source);
-        GroupFilter today = today(filter, source);
+            String source,
+            Published published) {
+        TransformNames names = names(transform, config.filter(), filter, source, published);
+        GroupFilter today = today(filter, source, published);
         List<Warning> all = new ArrayList<>(FilterWarnings.of(config, today, transform, expressions, published));
+        if (SinkTypes.ordersByTextOfKey(config)) {
+            all.addAll(SpellingWarnings.of(today, migrations.newestVersions(source)));
+        }
         names.warnings().forEach(text -> all.add(new Warning(text)));
         expressions.forEach((setting, expression) -> names.unknownColumn(expression)
                 .ifPresent(unknown ->
@@ -257,11 +276,16 @@ public final class FilterCheck {
     }
 
     public TransformNames names(Transform transform, EventFilter written, GroupFilter filter, String source) {
+        return names(transform, written, filter, source, sources.lastSeen(source));
+    }
+
+    private TransformNames names(
+            Transform transform, EventFilter written, GroupFilter filter, String source, Published published) {
         return new TransformNames(
                 transform,
                 written,
-                today(filter, source),
-                sources.published(source),
+                today(filter, source, published),
+                published,
                 migrations.ofNewReader(transform.columns(), source));
     }
 }

@@ -129,6 +129,14 @@ public final class MigrationCheck {
         }
     }
 
+    List<TableVersion> newestVersions(String source) {
+        try (MachineView view = state.openView()) {
+            return view.stream(source)
+                    .map(stream -> StoredPublication.newest(view.tables(stream.id())))
+                    .orElse(List.of());
+        }
+    }
+
     /** Returns the number of the newest version of the source's tables. */
     public int newestVersion(String source) {
         try (MachineView view = state.openView()) {

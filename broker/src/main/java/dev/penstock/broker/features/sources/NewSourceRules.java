@@ -5,6 +5,7 @@ import dev.penstock.base.httpclient.AddressRule;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.setup.LeftOutTables;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.TableFilter;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Says why a new source is refused although its database can be read. A source that exists runs on. Pure. */
+/** Says why a new source is refused although its database can be read. A source that exists runs on. Stateless. */
 public final class NewSourceRules {
 
     private static final AddressRule PUBLIC = AddressRule.allowing(List.of());
@@ -26,7 +27,18 @@ public final class NewSourceRules {
 
     private NewSourceRules() {}
 
-    public static Optional<String> refusal(SourceConfig source, SourcePreflight.Result checked) {
+    /** Asks the database of a source that stands in the nodes' configuration, and blocks. One that cannot be read at all fails by itself. */
+    static Optional<String> refusalOfConfigured(SourceConfig source) {
+        SourcePreflight.Result checked = SourcePreflight.examine(source);
+        return checked.problems().isEmpty() ? refusalOfConfigured(source, checked) : Optional.empty();
+    }
+
+    /** Also asks for the tables of the publication, and blocks. */
+    public static Optional<String> refusalOfConfigured(SourceConfig source, SourcePreflight.Result checked) {
+        return LeftOutTables.refusal(source, List.of()).or(() -> refusal(source, checked));
+    }
+
+    static Optional<String> refusal(SourceConfig source, SourcePreflight.Result checked) {
         return namesUnlogged(source.tables(), checked.unlogged())
                 .or(() -> unencrypted(source.jdbcUrl(), checked.withoutTls()))
                 .or(() -> losesPartitions(source.options(), checked.losingPartitions()));

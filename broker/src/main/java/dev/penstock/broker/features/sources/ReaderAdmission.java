@@ -46,7 +46,7 @@ public final class ReaderAdmission {
 
     /** Returns the configuration to store, or throws {@link Refused}. A repeated request finds its group, whatever risks it accepts. */
     public GroupConfig ofCreation(String source, Optional<GroupConfig> known, GroupConfig wanted) {
-        return known.map(stored -> AcceptedRisks.takenFrom(stored, withActions(wanted, known)))
+        return known.map(stored -> withActions(AcceptedRisks.takenFrom(stored, wanted), known))
                 .orElseGet(() -> admitted(source, known, wanted));
     }
 
@@ -98,6 +98,7 @@ public final class ReaderAdmission {
     private EventFilter implied(GroupConfig config) {
         if (RemovalField.of(config).keepsRows()
                 || config.mode() == GroupConfig.Mode.ROWS
+                || AcceptedRisks.of(config).contains(Risk.HIDDEN_ACTION)
                 || !ConsumerKind.ofConfig(config).can(Ability.FILTER)) {
             return config.filter();
         }

@@ -11,8 +11,11 @@ import dev.penstock.replicator.flow.PausedSlot;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceEmitter;
 import dev.penstock.replicator.flow.SourceStatus;
+import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillWait;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.Takeover;
@@ -109,6 +112,23 @@ public final class SourceReaders implements SourceView {
                         sources.documents(source),
                         wholeRows))
                 .orElse(Published.UNKNOWN);
+    }
+
+    @Override
+    public Published lastSeen(String source) {
+        Published published = published(source);
+        if (published.known()) {
+            return published;
+        }
+        Optional<Boolean> wholeRows =
+                sources.find(source).map(one -> one.config().readsWholeRows());
+        List<DocumentDefinition> documents = sources.documents(source);
+        try (MachineView view = state.openView()) {
+            return view.source(source)
+                    .flatMap(known -> wholeRows.map(
+                            whole -> StoredPublication.of(view.tables(known.streamId()), documents, whole)))
+                    .orElse(published);
+        }
     }
 
     @Override
@@ -214,11 +234,23 @@ public final class SourceReaders implements SourceView {
         if (source.paused()) {
             paused = Optional.of(new PausedSlot(source.config(), source.bound(), term, state.history()));
         } else {
-            RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, guard, pace);
+            RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, guardOf(source), pace);
             replicator = Optional.of(new Replicator(source.config(), log, term));
             replicator.get().start();
         }
         return new Reading(source, replicator, paused, SourceEmitter.open(source.config()));
+    }
+
+    /** A source can be added to the configuration after the first start, when no node checks it any more. */
+    private SlotGuard guardOf(ConfiguredSource source) {
+        return new SlotGuard(
+                guard.hold(),
+                exists -> guard.refusal()
+                        .apply(exists)
+                        .or(() -> sources.isConfigured(source.name()) && !sources.ownsSlot(source.name())
+                                ? NewSourceRules.refusalOfConfigured(source.config())
+                                        .map(why -> new ReplicatedLog.RetryLater("source_refused", why))
+                                : Optional.empty()));
     }
 
     /** Gives up all connections at once, and waits for no thread: a successor needs the slots. */

@@ -13,16 +13,22 @@ import dev.penstock.broker.cli.node.ApplyAtStart;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.route.OwnRequests;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -199,6 +205,55 @@ class ResourceCommandsTest {
                 .isEqualTo(200);
         assertThat(cluster.status("GET", "/v1/groups", "Bearer app." + SECRET, ""))
                 .isEqualTo(200);
+    }
+
+    @Test
+    void shouldNotEndTheOverlapOfAKey() throws IOException {
+        cluster.apply(KEY.formatted("monitor"));
+        cluster.environment.put("APP", SECRET + "-2");
+        cluster.apply(KEY.formatted("monitor"));
+
+        cluster.apply(KEY.formatted("consume"));
+        cluster.environment.put("APP", SECRET + "-3");
+
+        assertThat(cluster.with(KEY.formatted("consume"), "plan").err()).contains("--previous");
+        assertThat(cluster.status("GET", "/v1/groups", "Bearer app." + SECRET, ""))
+                .isEqualTo(200);
+    }
+
+    @Test
+    void shouldNotEndTheOverlapOfAWebhook() throws IOException {
+        String file = "webhooks: [{name: h, url: 'http://127.0.0.1:1/', secret: {env: HOOK}}]";
+        for (String digit : List.of("1", "2", "1")) {
+            cluster.environment.put("HOOK", "whsec_" + digit.repeat(32));
+            cluster.apply(file);
+        }
+        cluster.environment.put("HOOK", "whsec_" + "3".repeat(32));
+
+        assertThat(cluster.with(file, "plan").err()).containsIgnoringWhitespaces("was rotated already");
+    }
+
+    @Test
+    void shouldExportAnOlderConsumerWithABodySoThatItsCopyGetsAllActions() throws IOException {
+        TaggedFields body = TaggedFields.NONE.with(
+                GroupConfig.TRANSFORM_TAG, "{\"body\":\"record\"}".getBytes(StandardCharsets.UTF_8));
+        GroupConfig older = new GroupConfig.Builder().build().withSettings(body);
+        cluster.groups
+                .log
+                .submit(List.of(new GroupCommand.CreateGroupWithParts(
+                        new GroupCommand.CreateGroup("older", 1, new StartPosition.Latest(), older),
+                        new TreeMap<>(),
+                        GroupParts.NONE)))
+                .join();
+
+        String exported = cluster.run("export").out();
+
+        cluster.assertUnchangedBy(exported);
+        cluster.groups.service.delete("older").join();
+        cluster.apply(exported);
+        assertThat(cluster.groups.service.state("older").orElseThrow().config().filter())
+                .isEqualTo(older.filter());
+        cluster.assertUnchangedBy(exported);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.cli.CliRun;
+import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
@@ -15,6 +16,7 @@ import dev.penstock.testkit.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -237,6 +239,39 @@ class TimersIT {
                         .get(0));
         await().atMost(TestCluster.TIMEOUT)
                 .until(() -> !cluster.get(0, "/v1/alerts").contains("timer_lacks_index"));
+    }
+
+    @Test
+    void shouldRefuseWhatGoesWrongIfAKeyHasSeveralSpellingsAndKeepTheOrderOfDocuments() throws Exception {
+        cluster.postgres()
+                .execute("create collation nocase (provider = icu, locale = 'und-u-ks-level2', deterministic = false)");
+        publish("logins (name text collate nocase primary key, at timestamptz unique)");
+        publish("mails (id int primary key, login text)");
+        cluster.postgres().execute("insert into logins values ('Bob')");
+
+        assertThat(run("timers add expiry --table logins --due at").err()).contains("key_spelling");
+        assertThat(run("timers add expiry --table logins --due at --accept key_spelling")
+                        .exitCode())
+                .isZero();
+        String join = "{'name':'joined','root':'mails','with':['logins on login = name']}".replace('\'', '"');
+        assertThat(cluster.send(0, "POST", "/v1/documents", join).body()).contains("the same collation");
+
+        run("groups create accounts --table documents.accounts");
+        run("documents add accounts --root logins");
+        Message first = cluster.client()
+                .receive("accounts", ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(20)))
+                .messages()
+                .getFirst();
+        cluster.postgres().execute("insert into logins values ('Ann')");
+        await().atMost(TestCluster.TIMEOUT)
+                .until(() -> cluster.client().group("accounts").backlog() > 0);
+        assertThat(cluster.client().receive("accounts", ReceiveOptions.upTo(1)).messages())
+                .as("it may be another spelling of the key that is in flight")
+                .isEmpty();
+        cluster.client().ack("accounts", List.of(first.receipt()));
+        assertThat(next("accounts")).hasSize(1);
+        cluster.send(0, "DELETE", "/v1/documents/accounts", "");
+        cluster.send(0, "DELETE", "/v1/timers/expiry", "");
     }
 
     @Test

@@ -69,7 +69,7 @@ class FilterWarningsForwardTest {
     }
 
     @Test
-    void shouldWarnOfATokenAndStillIssueItWithoutALeader() throws IOException {
+    void shouldWarnOfATokenAndStillJudgeItWithoutALeader() throws IOException {
         assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + ACCEPTED + "}"))
                 .contains(WARNING);
         assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + GOOD + "}"))
@@ -77,8 +77,14 @@ class FilterWarningsForwardTest {
 
         follower.leader.leaderless();
 
-        assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + MISSPELT + "}"))
+        assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + GOOD + "}"))
                 .isEmpty();
+        try (RawClient client = follower.connect()) {
+            String body = "{" + MISSPELT.replace('\'', '"') + "}";
+            assertThat(client.call("POST", "/v1/streams/main/tokens", TestNode.ADMIN, body)
+                            .text())
+                    .contains("RISK_NOT_ACCEPTED", WARNING);
+        }
     }
 
     @Test

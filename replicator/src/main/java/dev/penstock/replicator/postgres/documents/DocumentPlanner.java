@@ -4,6 +4,7 @@ import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.JoinedTable;
+import dev.penstock.replicator.feed.KeySpelling;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -76,6 +77,7 @@ final class DocumentPlanner {
     private final List<Long> leftOut = new ArrayList<>();
     private final List<JoinedTable> tables = new ArrayList<>();
     private final List<DocumentSql.Access> access = new ArrayList<>();
+    private final List<String> leftOutOfOrder = new ArrayList<>();
 
     DocumentPlanner(DocumentDefinition definition, PgSettings settings, Connection connection) {
         this.definition = definition;
@@ -94,7 +96,10 @@ final class DocumentPlanner {
                 .collect(Collectors.toSet());
         Map<Integer, TypeDefinition> types = own.isEmpty() ? Map.of() : new PgCatalog(settings, connection).types(own);
         return new DocumentSql(
-                new DocumentPlan(definition.table(), tables, types, leftOut), access, equality(), Instant.EPOCH);
+                new DocumentPlan(definition.table(), tables, types, leftOut, leftOutOfOrder),
+                access,
+                equality(),
+                Instant.EPOCH);
     }
 
     private void add(DocumentTree tree, int parent) throws SQLException, BackfillRefused {
@@ -150,6 +155,11 @@ final class DocumentPlanner {
         check(table);
         if (tree.timer().isPresent()) {
             checkTimer(table, table.column(tree.timer().get().column()));
+        }
+        if (table.isRoot()) {
+            List<String> nondeterministic = shape.columns(TableShape.Attribute::nondeterministic);
+            leftOutOfOrder.addAll(KeySpelling.leftOutOfOrder(
+                    columns(shape, view, key), column -> nondeterministic.contains(column.name())));
         }
         requireFittingJoin(table, shape);
         shape.publishedAttributes().stream()

@@ -2,6 +2,7 @@ package dev.penstock.replicator.postgres.inspection;
 
 import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.KeySpelling;
 import dev.penstock.replicator.feed.RelatedTable;
 import dev.penstock.replicator.feed.RelatedTable.Column;
 import dev.penstock.replicator.feed.RelatedTable.ForeignKey;
@@ -147,7 +148,14 @@ public final class RelatedTableFinder implements AutoCloseable {
                 table.attributes().stream()
                         .filter(one -> !one.isDropped())
                         .map(one -> new Column(
-                                one.name(), !one.notNull(), !rights.unreadable().contains(one.name())))
+                                one.name(),
+                                !one.notNull(),
+                                !rights.unreadable().contains(one.name()),
+                                one.nondeterministic(),
+                                view.typeOf(one.column())
+                                        .filter(type -> KeySpelling.ignoresCase(type)
+                                                || KeySpelling.of(type, one.nondeterministic()) == KeySpelling.SEVERAL)
+                                        .isPresent()))
                         .toList(),
                 table.keyColumns(),
                 indexes.getOrDefault(table.oid(), List.of()),

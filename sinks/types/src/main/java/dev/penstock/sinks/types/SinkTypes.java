@@ -40,6 +40,12 @@ public final class SinkTypes {
 
     private SinkTypes() {}
 
+    /** See {@link SinkType#ordersByTextOfKey}. It is false for a consumer that is no sink. */
+    public static boolean ordersByTextOfKey(GroupConfig config) {
+        String name = SinkFields.of(config).type();
+        return ALL.stream().anyMatch(type -> type.name().equals(name) && type.ordersByTextOfKey(config));
+    }
+
     /** Returns what the destination of a group reads of each event, by the name of the setting. */
     public static Map<String, ValueExpression> expressions(GroupConfig config) {
         SinkFields sink = SinkFields.of(config);

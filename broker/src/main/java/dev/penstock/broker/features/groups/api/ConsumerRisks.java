@@ -7,7 +7,6 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.resources.Checks;
 import dev.penstock.broker.engine.resources.Kind;
-import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.ReaderAdmission;
@@ -47,25 +46,17 @@ record ConsumerRisks(FilterCheck check) {
         }
     }
 
-    /** Adds what another cluster needs to create the same consumer: the actions that it would leave out, and the risks that it would refuse. */
+    /** Adds the risks that another cluster has to accept in order to create the same consumer. */
     void export(GroupState group, String stream, ObjectNode members) {
         GroupConfig stored = group.config();
-        List<String> implied = implied(stored);
-        List<Warning> warnings = check.warnings(group, stream);
-        if (stored.filter().actions().isEmpty() && !implied.isEmpty()) {
-            // A truncate has no columns, so a condition may never select one.
-            List<String> actions = Stream.concat(
-                            implied.stream(),
-                            stored.filter().where().isEmpty() ? Stream.of("delete", "truncate") : Stream.of("delete"))
-                    .distinct()
-                    .sorted()
-                    .toList();
-            members.withObjectProperty(FILTER).set(ACTIONS, Member.array(actions));
-            warnings = check.admission().warnings(stream, withActions(stored, actions));
-        }
         Set<Risk> risks = EnumSet.noneOf(Risk.class);
         risks.addAll(AcceptedRisks.of(stored));
-        warnings.forEach(warning -> warning.hazard().map(Hazard::risk).ifPresent(risks::add));
+        // No list of actions selects the same logical messages as a filter without one.
+        if (stored.filter().actions().isEmpty() && !implied(stored).isEmpty()) {
+            risks.add(Risk.HIDDEN_ACTION);
+        }
+        check.warnings(group, stream)
+                .forEach(warning -> warning.hazard().map(Hazard::risk).ifPresent(risks::add));
         members.set(ACCEPT, AcceptedRisks.write(risks));
     }
 
@@ -74,7 +65,8 @@ record ConsumerRisks(FilterCheck check) {
         JsonNode transform = wanted.members().path("transform");
         if (wanted.members().path(FILTER).has(ACTIONS)
                 || stored.filter().actions().isEmpty()
-                || transform.isEmpty()) {
+                || transform.isEmpty()
+                || wanted.texts(ACCEPT).contains(Risk.HIDDEN_ACTION.word())) {
             return resource;
         }
         TaggedFields change = TaggedFields.NONE.with(

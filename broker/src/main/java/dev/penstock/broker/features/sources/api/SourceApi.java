@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /** Sources: their state, and commands of operators. Thread-safe. */
 final class SourceApi {
 
-    private static final Set<String> HELD_BACK = Set.of("slot_exists", "backup_foreign");
+    private static final Set<String> HELD_BACK = Set.of("slot_exists", "backup_foreign", "source_refused");
 
     record Sources(@Safe List<Source> sources) {}
 

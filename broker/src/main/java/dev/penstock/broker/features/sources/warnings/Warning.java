@@ -37,6 +37,20 @@ public record Warning(String text, Optional<Hazard> hazard, Set<String> cases) {
                 .orElseGet(() -> new Warning(start + text));
     }
 
+    /** Returns the warning as one that follows from stored tables. Its SQL does not end it until the source is read again. */
+    public Warning asLastSeen() {
+        return hazard.map(one -> of(
+                        new Hazard(
+                                one.risk(),
+                                one.cause()
+                                        + ". That follows from the tables as the source has last seen them, because Postgres cannot be asked now",
+                                one.sql(),
+                                one.alternative(),
+                                List.of()),
+                        cases))
+                .orElse(this);
+    }
+
     /** Returns the hazards that are not accepted, and that a reader did not run before. */
     public static List<Hazard> refused(List<Warning> warnings, Set<Risk> accepted, List<Warning> before) {
         Set<String> known = before.stream().flatMap(one -> one.cases.stream()).collect(Collectors.toSet());

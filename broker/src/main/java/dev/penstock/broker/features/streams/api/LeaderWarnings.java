@@ -32,7 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The warnings of a filter and a transform, for a request that any node serves itself. Only the leader knows the publication, and the
- * request must not depend on it: without its answer there are no warnings. Thread-safe, never blocks.
+ * request must not depend on it: without its answer this node judges by the stored tables. Thread-safe, never blocks.
  */
 public final class LeaderWarnings {
 
@@ -104,7 +104,7 @@ public final class LeaderWarnings {
         filter.actions().forEach(request.putArray("actions")::add);
         request.set("transform", TransformJson.write(transform));
         return leader.ask(Json.bytes(out -> out.writeTree(request)))
-                .exceptionally(failure -> JsonNodeFactory.instance.objectNode());
+                .exceptionallyCompose(failure -> readers.read(() -> answer(request)));
     }
 
     /** The leader's side of a call. */

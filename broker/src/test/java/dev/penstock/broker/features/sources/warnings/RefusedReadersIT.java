@@ -30,11 +30,13 @@ class RefusedReadersIT {
 
     private static TestCluster cluster;
     private static PenstockClient client;
+    private static int follower;
 
     @BeforeAll
     static void start(TestCluster shared) throws Exception {
         cluster = shared;
-        client = cluster.client(cluster.follower());
+        follower = cluster.follower();
+        client = cluster.client(follower);
         cluster.postgres()
                 .execute(
                         "create type mood as enum ('sad', 'glad')",
@@ -44,7 +46,7 @@ class RefusedReadersIT {
 
     /** In the body ' stands for a double quote and ` for a single one. */
     private static JsonNode send(int status, String method, String path, String body) throws Exception {
-        HttpResponse<String> response = cluster.send(cluster.follower(), method, path, json(body));
+        HttpResponse<String> response = cluster.send(follower, method, path, json(body));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
         return JSON.readTree(response.body());
     }
@@ -91,6 +93,46 @@ class RefusedReadersIT {
         send(201, "POST", "/v1/groups", "{'name':'sales'," + filter + "}");
         cluster.postgres().execute("insert into sales values (1, 7, 'new')", "delete from sales");
         assertThat(actions("sales", 2)).containsExactly("insert", "delete");
+    }
+
+    @Test
+    void shouldJudgeByTheStoredTablesWhileTheSourceIsPaused() throws Exception {
+        String lacking = ofTenant("paused");
+        String whole = ofTenant("whole");
+        cluster.postgres().execute("alter table whole replica identity full");
+        send(201, "POST", "/v1/groups", "{'name':'before'," + whole + "}");
+
+        send(200, "POST", "/v1/sources/main/pause", "{}");
+        try {
+            await().atMost(TestCluster.TIMEOUT)
+                    .untilAsserted(() -> assertThat(send(400, "POST", "/v1/groups", "{'name':'paused'," + lacking + "}")
+                                    .at("/risks/0/cause")
+                                    .asText())
+                            .contains("never selects the action delete", "last seen"));
+            send(400, "POST", "/v1/streams/main/tokens", "{" + lacking + "}");
+            send(201, "POST", "/v1/groups", "{'name':'whole'," + whole + "}");
+        } finally {
+            send(200, "POST", "/v1/sources/main/resume", "{}");
+            // This waits until the source is read again.
+            cluster.leader();
+        }
+    }
+
+    @Test
+    void shouldRefuseASinkThatOrdersByTheTextOfAKeyWithSeveralSpellings() throws Exception {
+        cluster.postgres()
+                .execute(
+                        "create collation nocase (provider = icu, locale = 'und-u-ks-level2', deterministic = false)",
+                        "create table logins (name text collate nocase primary key)",
+                        "alter publication penstock add table logins");
+        String sink = "{'name':'logins','type':'kafka','brokers':['127.0.0.1:1'],'filter':{'tables':['public.logins']}";
+
+        JsonNode risk = send(400, "POST", "/v1/sinks", sink + "}").at("/risks/0");
+
+        assertThat(risk.path("risk").asText()).isEqualTo("key_spelling");
+        assertThat(risk.path("cause").asText()).contains("public.logins.name");
+        send(201, "POST", "/v1/groups", "{'name':'ordered','filter':{'tables':['public.logins']}}");
+        send(201, "POST", "/v1/sinks", sink + ",'accept':['key_spelling']}");
     }
 
     @Test

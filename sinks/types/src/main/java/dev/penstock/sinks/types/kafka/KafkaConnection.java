@@ -214,6 +214,13 @@ final class KafkaConnection implements AutoCloseable {
             if (refusal.isPresent()) {
                 throw new InvalidEventException(refusal.get());
             }
+            if (settings.lacksDeletes() && !event.table().isEmpty() && topics.isKnownAsCompacted(record.topic())) {
+                throw KnownFailure.needsRepair(Failure.of("the topic")
+                        .quoting(" " + record.topic())
+                        .then(
+                                " is compacted, and would keep deleted rows, because the sink gets no deletes; add the action"
+                                        + " delete to its filter, or add missed_events to its setting accept"));
+            }
         }
         if (own.isEmpty()) {
             if (event.action() == Action.TRUNCATE && isCompacted(event)) {

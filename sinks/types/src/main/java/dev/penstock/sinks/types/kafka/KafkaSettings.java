@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param compression a value of Kafka's {@code compression.type}
  * @param timeoutMillis the time that a batch may take
  * @param isStrict whether the truncate of a table with a compacted topic holds the sink, and does not only raise an alert
+ * @param lacksDeletes whether the sink may get no deletes only because of its body or format, so that a compacted topic holds it
  */
 public record KafkaSettings(
         KafkaAccess access,
@@ -19,7 +20,8 @@ public record KafkaSettings(
         Optional<NewTopics> newTopics,
         String compression,
         long timeoutMillis,
-        boolean isStrict) {
+        boolean isStrict,
+        boolean lacksDeletes) {
 
     /** Says whether the sink uses transactions that hold its position, and whether it writes if Kafka refuses them. */
     public enum ExactlyOnce {

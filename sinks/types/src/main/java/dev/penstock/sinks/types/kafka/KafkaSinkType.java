@@ -1,12 +1,15 @@
 package dev.penstock.sinks.types.kafka;
 
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.expressions.ValueExpression;
 import dev.penstock.expressions.formats.Format;
 import dev.penstock.expressions.formats.MessageShape;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.kafka.RecordRules.Envelope;
 import dev.penstock.sinks.types.settings.SinkFields;
@@ -17,7 +20,9 @@ import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.TlsOptions;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Locale;
@@ -197,6 +202,11 @@ public final class KafkaSinkType implements SinkType {
     }
 
     @Override
+    public boolean ordersByTextOfKey(GroupConfig sink) {
+        return KEY.in(SinkFields.of(sink).settings()).isEmpty();
+    }
+
+    @Override
     public Destination destination(SinkConfig config, SinkPorts ports) {
         KafkaSettings settings = settingsOf(config, ports);
         return new Destination(
@@ -216,7 +226,21 @@ public final class KafkaSinkType implements SinkType {
                 newTopics(config),
                 config.get(COMPRESSION),
                 config.timeoutMillis(),
-                SinkFields.isStrict(config.group()));
+                SinkFields.isStrict(config.group()),
+                lacksDeletes(config));
+    }
+
+    /** With {@code compact} a sink gets deletes in any format, unless its user has left them out. */
+    private static boolean lacksDeletes(SinkConfig config) {
+        GroupConfig group = config.group();
+        Transform transform = GroupSettings.transformOf(group);
+        List<String> actions = group.filter().actions();
+        return SinkFields.isStrict(group)
+                && (transform.hasBody() || transform.shape() == Format.ROW)
+                && !actions.isEmpty()
+                && !actions.contains(Action.DELETE.word())
+                && !config.get(COMPACT)
+                && !AcceptedRisks.of(group).contains(Risk.MISSED_EVENTS);
     }
 
     private static RecordRules records(SinkConfig config) {

@@ -96,6 +96,11 @@ final class Topics {
                 : limits.compacted();
     }
 
+    /** Answers for a topic that {@link #refusalOf} has just looked at. */
+    boolean isKnownAsCompacted(String topic) {
+        return known.getOrDefault(topic, TopicLimits.UNKNOWN).compacted();
+    }
+
     /** Returns whether a topic that has got records is compacted, or a new one would be. */
     boolean isAnyCompacted() {
         return newTopics.filter(NewTopics::compact).isPresent()

@@ -15,6 +15,7 @@ import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.stream.Stream;
@@ -93,6 +94,11 @@ public final class NatsSinkType implements SinkType {
     @Override
     public boolean needsInspection(SinkConfig config) {
         return !QueueOptions.of(config).allowsLoss();
+    }
+
+    @Override
+    public boolean ordersByTextOfKey(GroupConfig sink) {
+        return sink.ordering() == GroupConfig.Ordering.KEY;
     }
 
     @Override

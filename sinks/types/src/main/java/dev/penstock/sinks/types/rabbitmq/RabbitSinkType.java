@@ -17,6 +17,7 @@ import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +93,11 @@ public final class RabbitSinkType implements SinkType {
     @Override
     public boolean needsInspection(SinkConfig config) {
         return config.find(QUEUE).isPresent() && !QueueOptions.of(config).allowsLoss();
+    }
+
+    @Override
+    public boolean ordersByTextOfKey(GroupConfig sink) {
+        return sink.ordering() == GroupConfig.Ordering.KEY;
     }
 
     @Override

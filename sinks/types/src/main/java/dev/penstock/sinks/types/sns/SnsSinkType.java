@@ -11,6 +11,7 @@ import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +56,11 @@ public final class SnsSinkType implements SinkType {
     @Override
     public List<Hazard> hazards(SinkConfig config) {
         return AwsAccess.hazards(config, config.get(TOPIC_ARN), "topic");
+    }
+
+    @Override
+    public boolean ordersByTextOfKey(GroupConfig sink) {
+        return sink.ordering() == GroupConfig.Ordering.KEY;
     }
 
     @Override

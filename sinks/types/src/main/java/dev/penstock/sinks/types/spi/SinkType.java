@@ -7,6 +7,7 @@ import dev.penstock.base.settings.Setting;
 import dev.penstock.expressions.ValueExpression;
 import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.settings.SinkSettings;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,6 +112,11 @@ public interface SinkType {
     /** Returns whether the destination keeps the present state of each row, so that a row which leaves the filter is removed by default. */
     default boolean keepsRows(TaggedFields settings) {
         return copyTraits(settings).isPresent();
+    }
+
+    /** Returns whether the destination keeps the changes of a row in order only if their keys have the same text. */
+    default boolean ordersByTextOfKey(GroupConfig sink) {
+        return false;
     }
 
     /** Returns whether every update must have its unchanged large values, which are then read from the source. */

@@ -12,6 +12,7 @@ import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.net.URI;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class SqsSinkType implements SinkType {
     @Override
     public List<Hazard> hazards(SinkConfig config) {
         return AwsAccess.hazards(config, config.get(QUEUE_URL).toString(), "queue");
+    }
+
+    @Override
+    public boolean ordersByTextOfKey(GroupConfig sink) {
+        return sink.ordering() == GroupConfig.Ordering.KEY;
     }
 
     @Override

@@ -252,6 +252,20 @@ class KafkaSinkTest {
     }
 
     @Test
+    void shouldHoldAtACompactedTopicIfItGetsNoDeletes() throws Exception {
+        settings.newTopics = new KafkaSettings.NewTopics(1, 1, true);
+        settings.send(order(1));
+        settings.newTopics = new KafkaSettings.NewTopics(1, 1, false);
+        settings.lacksDeletes = true;
+
+        List<Outcome> outcomes = settings.send(events.insert("customers", "1"), order(2));
+
+        assertThat(outcomes).hasSize(2).startsWith(ACCEPTED);
+        assertThat(outcomes.getLast().fault()).isEqualTo(Outcome.Fault.NEEDS_REPAIR);
+        assertThat(outcomes.getLast().reason()).contains("would keep deleted rows");
+    }
+
+    @Test
     void shouldReportATruncateOnlyIfItsTopicIsCompacted() {
         settings.isStrict = false;
         settings.newTopics = new KafkaSettings.NewTopics(1, 1, true);

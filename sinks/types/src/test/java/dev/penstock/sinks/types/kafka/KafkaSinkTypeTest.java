@@ -1,5 +1,6 @@
 package dev.penstock.sinks.types.kafka;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,15 +11,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.tls.CertificateAuthority;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
+import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.TestPorts;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +56,28 @@ class KafkaSinkTypeTest {
         assertThat(settings.records().envelope()).isEqualTo(RecordRules.Envelope.OTHER);
         assertThat(settings.newTopics()).isEmpty();
         assertThat(settings.access().tls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "row, insert update read, , true",
+        "row, insert delete, , false",
+        "row, insert update read, missed_events, false",
+        "native, insert, , false"
+    })
+    void shouldKnowWhetherItsFormatMayHaveCostItTheDeletes(
+            String format, String actions, String accepted, boolean lacks) {
+        TaggedFields fields =
+                SinkFields.STRICT.with(GroupConfig.TRANSFORM_TAG, ("{\"format\":\"" + format + "\"}").getBytes(UTF_8));
+        group = new GroupConfig.Builder()
+                .filter(new EventFilter(List.of(), List.of(actions.split(" ")), ""))
+                .build()
+                .withSettings(
+                        accepted == null
+                                ? fields
+                                : fields.with(AcceptedRisks.SETTING.tag(), ("[\"" + accepted + "\"]").getBytes(UTF_8)));
+
+        assertThat(settings(Map.of()).lacksDeletes()).isEqualTo(lacks);
     }
 
     @Test

@@ -30,6 +30,7 @@ final class TestSettings {
     boolean tombstones = true;
     boolean truncates;
     boolean isStrict = true;
+    boolean lacksDeletes;
     RecordRules.Envelope envelope = RecordRules.Envelope.OTHER;
     KafkaSettings.NewTopics newTopics = new KafkaSettings.NewTopics(0, 0, false);
     KafkaSettings.ExactlyOnce exactlyOnce = KafkaSettings.ExactlyOnce.PREFERRED;
@@ -65,7 +66,8 @@ final class TestSettings {
                 Optional.ofNullable(newTopics),
                 compression,
                 timeoutMillis,
-                isStrict);
+                isStrict,
+                lacksDeletes);
     }
 
     /** Returns the sink of a node that stays the leader. */
