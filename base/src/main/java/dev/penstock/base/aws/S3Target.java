@@ -13,8 +13,10 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -142,8 +144,12 @@ public final class S3Target implements BackupTarget {
         InputStream in = Channels.newInputStream(content.position(0));
         if (size <= PART_BYTES) {
             write(name, AwsTransport.readFully(in, size));
-            return;
+        } else {
+            uploadInParts(name, in, size);
         }
+    }
+
+    private void uploadInParts(String name, InputStream in, long size) throws IOException {
         String id = beginUpload(name);
         try {
             List<CompletedPart> parts = new ArrayList<>();
@@ -170,13 +176,17 @@ public final class S3Target implements BackupTarget {
     }
 
     private String beginUpload(String name) throws IOException {
-        return call(
+        String id = call(
                         "write",
                         name,
                         "s3:PutObject",
                         () -> client.createMultipartUpload(
                                 begin -> begin.bucket(bucket).key(prefix + name)))
                 .uploadId();
+        if (id == null) {
+            throw new IOException(server + " did not begin an upload to " + bucket + "; check the endpoint");
+        }
+        return id;
     }
 
     private CompletedPart uploadPart(String name, String id, int number, byte[] content) throws IOException {
@@ -207,6 +217,44 @@ public final class S3Target implements BackupTarget {
         abortUpload("probe", beginUpload("probe"));
     }
 
+    /** The file stays. Only a real one shows that it can be read, also with the bucket's KMS key. */
+    @Override
+    public void rehearse(String name) throws IOException {
+        byte[] content = "A test of Penstock wrote this file. You can delete it.\n".getBytes(StandardCharsets.UTF_8);
+        if (!has(name)) {
+            uploadInParts(name, new ByteArrayInputStream(content), content.length);
+        }
+        if (!has(name) || !Arrays.equals(read(name).orElse(null), content)) {
+            throw new IOException(server + " has accepted " + location + "/" + name
+                    + ", but does not list or return it; check the endpoint and a proxy before it");
+        }
+        byte[] range = call("read", name, "s3:GetObject", () -> part(name, "bytes=2-5"));
+        if (!Arrays.equals(range, Arrays.copyOfRange(content, 2, 6))) {
+            throw ignoresRange(name);
+        }
+    }
+
+    /** With some kinds of encryption the tag of an object is no checksum. */
+    @Override
+    public boolean reports(String name, FileChannel content) throws IOException {
+        long size = content.size();
+        String tag = EntityTags.of(content, PART_BYTES);
+        ListObjectsV2Response page = call(
+                "list",
+                name,
+                "s3:ListBucket",
+                () -> client.listObjectsV2(
+                        list -> list.bucket(bucket).prefix(prefix + name).maxKeys(1)));
+        return page.contents().stream()
+                .anyMatch(object -> (prefix + name).equals(object.key())
+                        && Long.valueOf(size).equals(object.size())
+                        && tag.equals(Objects.toString(object.eTag(), "").replace("\"", "")));
+    }
+
+    private IOException ignoresRange(String name) {
+        return new IOException("cannot read " + location + "/" + name + ": " + server + " ignores the header Range");
+    }
+
     @Override
     public boolean download(String name, OutputStream out) throws IOException {
         for (long at = 0; ; at += PART_BYTES) {
@@ -216,8 +264,7 @@ public final class S3Target implements BackupTarget {
                 return false;
             }
             if (part.get().length > PART_BYTES) {
-                throw new IOException(
-                        "cannot read " + location + "/" + name + ": " + server + " ignores the header Range");
+                throw ignoresRange(name);
             }
             out.write(part.get());
             if (part.get().length < PART_BYTES) {

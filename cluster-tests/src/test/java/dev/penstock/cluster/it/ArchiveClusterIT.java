@@ -83,7 +83,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
                             assertThat(new String(bucket.deliver(late), UTF_8)).startsWith("HTTP/1.1 200"));
             assertThat(bucket.uploads.values())
                     .allSatisfy(digests -> assertThat(digests).hasSize(1));
-            assertThat(bucket.methods).containsOnly("PUT");
+            assertThat(bucket.methods).containsOnly("PUT", "GET");
             List<JsonNode> archived = eventsIn(lake);
             assertThat(ArchivedItems.changesIn(archived.stream())).isEqualTo(items.committed());
             assertThat(offsets(archived))
@@ -205,7 +205,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
     private void changeWithoutTheBucket(BucketRelay bucket) throws Exception {
         awaitArchived("lake");
         long archived = cluster.logEnd();
-        bucket.drops = line -> true;
+        bucket.showsAPage = line -> true;
         items.change(3);
         assertThat(cluster.send(0, "PATCH", "/v1/streams/main", "{\"retention\":{\"bytes\":1}}")
                         .statusCode())
@@ -213,7 +213,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
         awaitAlerts(alerts -> alerts.contains("sink_failing"));
         await().atMost(TIMEOUT)
                 .until(() -> Long.parseLong(client().stream("main").earliest()), Long.valueOf(archived)::equals);
-        bucket.drops = line -> false;
+        bucket.showsAPage = line -> false;
         awaitArchived("lake");
         awaitArchived("plain");
         assertThat(cluster.get(0, "/v1/streams/main/events?offset=17"))

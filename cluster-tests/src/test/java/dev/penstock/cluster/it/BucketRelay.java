@@ -22,10 +22,13 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Stands before a bucket. It can be away, and can keep uploads back as a slow network does, to deliver them much later. */
+/** Stands before a bucket. It can be away, can respond as a gateway with a page, and can keep uploads back as a slow network does, to deliver them much later. */
 final class BucketRelay implements AutoCloseable {
 
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *(\\d+)");
+
+    private static final String PAGE =
+            "HTTP/1.1 200 OK\r\nContent-Length: 13\r\nConnection: close\r\n\r\n<html></html>";
 
     /** The digests of all that was ever sent for each name, whether it arrived or not. */
     final Map<String, Set<String>> uploads = new ConcurrentHashMap<>();
@@ -37,6 +40,8 @@ final class BucketRelay implements AutoCloseable {
     volatile Predicate<String> drops = line -> false;
 
     volatile Predicate<String> keepsBack = line -> false;
+
+    volatile Predicate<String> showsAPage = line -> false;
 
     private final ServerSocket server = new ServerSocket(0, 64, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -78,7 +83,9 @@ final class BucketRelay implements AutoCloseable {
                 keptBack.add(request);
                 return in.read() < 0;
             }
-            if (!drops.test(line)) {
+            if (showsAPage.test(line)) {
+                client.getOutputStream().write(PAGE.getBytes(UTF_8));
+            } else if (!drops.test(line)) {
                 client.getOutputStream().write(deliver(request));
             }
             return true;

@@ -12,7 +12,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -49,21 +48,6 @@ public final class Archive {
                 scratch,
                 newest,
                 new Lineage(catalog, newest.predecessors().ancestors(), last));
-    }
-
-    /**
-     * Throws if the target has an archive that a sink may not add to.
-     *
-     * @param own the histories of that sink: the present one, and those from before each restore
-     */
-    public static void requireOwn(BackupTarget target, Set<String> own) throws IOException {
-        Set<String> found = Catalog.of(target).histories();
-        if (!found.isEmpty() && Collections.disjoint(found, own)) {
-            throw new ArchiveException(
-                    ArchiveException.Kind.FOREIGN,
-                    target
-                            + " has the archive of another cluster or sink; name an empty directory or prefix as the target");
-        }
     }
 
     /** Writes the description of a range whose files are there, which makes it a part of the archive. */

@@ -14,12 +14,17 @@ import java.util.stream.Stream;
  * {@code last}. Only after that is its description written, so every leader writes the same one. Pure.
  *
  * @param place a digest of the settings that name the target
+ * @param isClaimed whether that target has confirmed the mark which precedes the first file
  */
 public record ArchiveProgress(
-        long place, Optional<ArchiveFile> first, Optional<ArchiveFile> last, Optional<ArchiveFile> pending) {
+        long place,
+        boolean isClaimed,
+        Optional<ArchiveFile> first,
+        Optional<ArchiveFile> last,
+        Optional<ArchiveFile> pending) {
 
     public static ArchiveProgress none(long place) {
-        return new ArchiveProgress(place, Optional.empty(), Optional.empty(), Optional.empty());
+        return new ArchiveProgress(place, false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static ArchiveProgress of(SinkRecord record) {
@@ -27,7 +32,11 @@ public record ArchiveProgress(
             return none(0);
         }
         ByteReader in = new ByteReader("progress of an archive", record.value());
-        return new ArchiveProgress(in.i64(), file(in), file(in), file(in));
+        long place = in.i64();
+        Optional<ArchiveFile> first = file(in);
+        Optional<ArchiveFile> last = file(in);
+        Optional<ArchiveFile> pending = file(in);
+        return new ArchiveProgress(place, in.remaining() > 0 && in.flag("claimed"), first, last, pending);
     }
 
     private static Optional<ArchiveFile> file(ByteReader in) {
@@ -41,19 +50,30 @@ public record ArchiveProgress(
         ByteWriter out = new ByteWriter(4_096).i64(place);
         Stream.of(first, last, pending)
                 .forEach(file -> out.sized(file.map(ArchiveFile::encoded).orElse(new byte[0])));
-        return out.toBytes();
+        return (isClaimed ? out.u8(1) : out).toBytes();
     }
 
     public ArchiveProgress at(long otherPlace) {
-        return new ArchiveProgress(otherPlace, first, last, pending);
+        return new ArchiveProgress(otherPlace, isClaimed && otherPlace == place, first, last, pending);
+    }
+
+    public ArchiveProgress claimed() {
+        return new ArchiveProgress(place, true, first, last, pending);
     }
 
     public ArchiveProgress uploading(ArchiveFile file) {
-        return new ArchiveProgress(place, first, last, Optional.of(file));
+        return new ArchiveProgress(place, isClaimed, first, last, Optional.of(file));
     }
 
     public ArchiveProgress uploaded() {
-        return new ArchiveProgress(place, first.or(() -> pending), pending, Optional.empty());
+        return new ArchiveProgress(place, isClaimed, first.or(() -> pending), pending, Optional.empty());
+    }
+
+    /** Returns the file that the target must have: the last one which the sink's position has passed. */
+    public Optional<FileName> archived(long position) {
+        return last.flatMap(file -> position >= file.to()
+                ? Optional.of(file.name())
+                : file.predecessors().previous());
     }
 
     /**

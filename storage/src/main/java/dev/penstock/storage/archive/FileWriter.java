@@ -14,6 +14,7 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StreamTables;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -164,6 +165,10 @@ public final class FileWriter implements Closeable {
     public void upload(ArchiveFile finished, BackupTarget target) throws IOException {
         target.upload(finished.index().name(), index.content());
         target.upload(finished.events().name(), events.content());
+    }
+
+    FileChannel content(FileName.Kind kind) {
+        return (kind == FileName.Kind.EVENTS ? events : index).content();
     }
 
     @Override

@@ -46,6 +46,23 @@ public interface BackupTarget extends AutoCloseable {
     /** Throws if files could not be written. It leaves none behind. */
     void probe() throws IOException;
 
+    /**
+     * Writes a tiny file, and throws unless it can be found and read in each way that an archive needs.
+     *
+     * @param name for the file, if the target may lack the permission to delete it
+     */
+    void rehearse(String name) throws IOException;
+
+    /** Returns whether the target itself states the size and the checksum of this content for a file. If not, only reading it can tell. */
+    default boolean reports(String name, FileChannel content) throws IOException {
+        return false;
+    }
+
+    /** Returns the same target for writes that must create nothing in another place that takes its name, as the directory beneath a mount does. */
+    default BackupTarget beside(String existingFile) {
+        return this;
+    }
+
     /** Returns the sizes of the files in a folder such as {@code data/}, by their whole names. */
     Map<String, Long> list(String folder) throws IOException;
 

@@ -24,11 +24,24 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Keeps files in a directory. If it creates the directory, only the owner can read it, because it has rows. */
-public record DirectoryTarget(Path root) implements BackupTarget {
+/**
+ * Keeps files in a directory. If it creates the directory, only the owner can read it, because it has rows.
+ *
+ * @param anchor a file without which nothing is written, and no folder is created
+ */
+public record DirectoryTarget(Path root, Optional<String> anchor) implements BackupTarget {
 
     public DirectoryTarget {
         root = root.toAbsolutePath().normalize();
+    }
+
+    public DirectoryTarget(Path root) {
+        this(root, Optional.empty());
+    }
+
+    @Override
+    public DirectoryTarget beside(String existingFile) {
+        return new DirectoryTarget(root, Optional.of(existingFile));
     }
 
     private interface Content {
@@ -49,6 +62,9 @@ public record DirectoryTarget(Path root) implements BackupTarget {
         Path file = root.resolve(name);
         Path unfinished = root.resolve(name + "." + UUID.randomUUID() + ".tmp");
         try {
+            if (anchor.isPresent() && !has(anchor.get())) {
+                throw new IOException(root + " no longer has " + anchor.get() + "; check that it is mounted");
+            }
             create(parentOf(file));
             try {
                 content.writeTo(unfinished);
@@ -118,6 +134,22 @@ public record DirectoryTarget(Path root) implements BackupTarget {
         if (!Files.isDirectory(nearest) || !Files.isWritable(nearest)) {
             throw new IOException(
                     "cannot write " + root + ": " + nearest + " is no directory in which this user may write");
+        }
+    }
+
+    /** A directory that does not exist yet is not created for this. */
+    @Override
+    public void rehearse(String name) throws IOException {
+        if (Files.isDirectory(root)) {
+            String passing = "test." + UUID.randomUUID() + ".tmp";
+            write(passing, new byte[1]);
+            try {
+                if (read(passing).isEmpty()) {
+                    throw new IOException(root + " does not keep a file that is written there");
+                }
+            } finally {
+                delete(passing);
+            }
         }
     }
 

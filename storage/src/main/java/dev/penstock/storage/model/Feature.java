@@ -67,6 +67,7 @@ public enum Feature {
     KEPT_JOBS(
             11,
             "Unclaimed messages (`35`), the retention 0 of a queue, and dead letters for messages that still fail at the end of a queue's retention."),
+    CLAIMED_TARGETS(11, "The flag of an archive that has claimed its target (`31`)."),
     COARSE_ORDER(11, "The columns of a key that the version of a table leaves out of the order."),
     TABLE_TRAITS(11, "The traits in the version of a table, which say whether its events tell all its rows."),
     KEPT_OVERLAP(11, "A `PutKey` with the stored secret changes only the scopes, and keeps the previous secret."),

@@ -212,6 +212,9 @@ final class AgedBucket implements BackupTarget {
     public void probe() {}
 
     @Override
+    public void rehearse(String name) {}
+
+    @Override
     public void delete(String name) {
         throw new UnsupportedOperationException();
     }

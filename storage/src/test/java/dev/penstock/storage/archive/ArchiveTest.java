@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.assertj.core.api.Assertions;
@@ -176,8 +175,6 @@ class ArchiveTest {
                 .map(ArchiveFile::name)
                 .containsExactly(files.get(0).name(), branch.name());
         assertThatThrownBy(() -> open(target)).hasMessageContaining("several histories");
-        assertThatThrownBy(() -> Archive.requireOwn(target, Set.of(FileName.history(new UUID(1, 2), 4))))
-                .hasMessageContaining("another cluster or sink");
     }
 
     private ArchiveFile write(long from, String history, ArchiveFile.Predecessors before) throws IOException {

@@ -60,6 +60,9 @@ public final class MemoryTarget implements BackupTarget {
     public void probe() {}
 
     @Override
+    public void rehearse(String name) {}
+
+    @Override
     public Map<String, Long> list(String folder) throws IOException {
         if (unreadable) {
             throw new IOException("the target is gone");

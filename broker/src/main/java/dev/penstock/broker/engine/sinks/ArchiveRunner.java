@@ -5,10 +5,10 @@ import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.sinks.archive.Archiver;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.archive.ArchiveAccess;
-import dev.penstock.storage.archive.ArchiveException;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.ForeignText;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +106,7 @@ final class ArchiveRunner implements SinkRunner {
     /** Runs on the sink's thread, and returns what the loop does about it. */
     private Runnable take(Archiver current, Now began) {
         try {
-            Archiver.Step taken = current.step();
+            Archiver.Step taken = current.step(Instant.ofEpochMilli(began.wallMillis()));
             return () -> succeeded(taken, began);
         } catch (Refused passing) {
             LOG.debug("The archive {} begins its file again", group, passing);
@@ -153,9 +153,6 @@ final class ArchiveRunner implements SinkRunner {
     }
 
     private Outcome outcomeOf(Throwable failure) {
-        if (failure instanceof ArchiveException refused && refused.kind() == ArchiveException.Kind.FOREIGN) {
-            return Outcome.misconfigured(String.valueOf(refused.getMessage()));
-        }
         Optional<String> reason = failure instanceof Exception known ? ArchiveAccess.reasonOf(known) : Optional.empty();
         if (reason.isEmpty()) {
             LOG.error("Cannot write the archive {}; it is tried again", group, ForeignText.forLog(failure));

@@ -154,9 +154,12 @@ class S3TargetIT extends TargetContract {
             target.probe();
             target.upload("events/a", file);
 
+            assertThat(target.reports("events/a", file)).isTrue();
+            assertThat(target.reports("events/", file)).isFalse();
             assertThat(target.download("events/a", read)).isTrue();
             assertThat(target.download("events/b", read)).isFalse();
             assertThat(target.list("")).containsOnlyKeys("events/a");
+            target.rehearse("marks/test");
         }
         assertThat(Arrays.equals(read.toByteArray(), content)).isTrue();
     }

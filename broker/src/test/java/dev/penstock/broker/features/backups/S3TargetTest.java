@@ -10,7 +10,9 @@ import dev.penstock.base.config.SettingsFile;
 import dev.penstock.storage.backup.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -151,6 +153,56 @@ class S3TargetTest {
             assertThatThrownBy(() -> target.list("data/", "data/c", 1)).hasMessageContaining("ignores");
         }
         assertThat(server.requests.getFirst().line()).contains("start-after=data%2Fa", "max-keys=1");
+    }
+
+    @Test
+    void shouldNotTakeAWebPageForAnUpload() throws IOException {
+        server.respond(200, "<html></html>");
+
+        try (S3Target target = open(server.url(), "")) {
+            assertThatThrownBy(target::probe).hasMessageContaining("check the endpoint");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 900150983cd24fb0d6963f7d28e17f72, true",
+        "2, 900150983cd24fb0d6963f7d28e17f72, false",
+        "3, 00000000000000000000000000000000, false"
+    })
+    void shouldBelieveOnlyTheSizeAndTheChecksumOfTheFile(int size, String tag, boolean isReported) throws IOException {
+        server.respond(200, listed("<Size>" + size + "</Size><ETag>&quot;" + tag + "&quot;</ETag>"));
+
+        try (S3Target target = open(server.url(), "");
+                FileChannel file = FileChannel.open(Files.writeString(directory.resolve("a"), "abc"))) {
+            assertThat(target.reports("a", file)).isEqualTo(isReported);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, s3:ListBucket", "1, s3:PutObject", "2, s3:GetObject", "3, ignores the header Range"})
+    void shouldNameWhatAFillWouldLack(int step, String cause) throws IOException {
+        String content = "A test of Penstock wrote this file. You can delete it.\n";
+        if (step == 1) {
+            server.respond(200, "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>");
+        } else if (step > 1) {
+            server.respond(200, listed("<Size>1</Size>"));
+            server.respond(200, listed("<Size>1</Size>"));
+        }
+        if (step == 3) {
+            server.respond(200, content);
+            server.respond(200, content);
+        }
+        server.refuse(403, "AccessDenied");
+
+        try (S3Target target = open(server.url(), "")) {
+            assertThatThrownBy(() -> target.rehearse("a")).hasMessageContaining(cause);
+        }
+    }
+
+    private static String listed(String members) {
+        return "<ListBucketResult><IsTruncated>false</IsTruncated><Contents><Key>a</Key>" + members
+                + "</Contents></ListBucketResult>";
     }
 
     @Test

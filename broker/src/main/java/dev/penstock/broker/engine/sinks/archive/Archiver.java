@@ -8,23 +8,27 @@ import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.sinks.log.Checkpoint;
 import dev.penstock.broker.engine.sinks.log.CheckpointCommands;
-import dev.penstock.storage.archive.Archive;
 import dev.penstock.storage.archive.ArchiveFile;
 import dev.penstock.storage.archive.ArchiveProgress;
+import dev.penstock.storage.archive.Author;
+import dev.penstock.storage.archive.Confirmations;
 import dev.penstock.storage.archive.FileName;
 import dev.penstock.storage.archive.FileWriter;
 import dev.penstock.storage.backup.BackupTarget;
-import dev.penstock.storage.backup.DirectoryTarget;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StreamState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,9 +38,13 @@ import org.jspecify.annotations.Nullable;
  * Writes the archive of one sink in one term. It blocks, and must not be used again after a failure. One thread.
  *
  * <p>A range is stored in Raft before its upload, and a later leader builds the same range again. So the late upload of a deposed leader
- * repeats a file, with the same name and bytes. See {@link ArchiveProgress} for the descriptions.
+ * repeats a file, with the same name and bytes. See {@link ArchiveProgress} for the descriptions, and {@link Confirmations} for what
+ * the target must confirm before the position moves.
  */
 public final class Archiver implements AutoCloseable {
+
+    /** A sink that writes no file looks this often whether the target still has the last one. */
+    private static final Duration LOOK_INTERVAL = Duration.ofMinutes(10);
 
     /** @param written the range that this step has finished */
     public record Step(boolean hasMore, Optional<ArchiveFile> written) {
@@ -60,7 +68,9 @@ public final class Archiver implements AutoCloseable {
     private final String group;
     private final long term;
     private @Nullable BackupTarget target;
+    private @Nullable Confirmations confirmations;
     private @Nullable FileBuilder builder;
+    private Instant lookedAt = Instant.EPOCH;
     private ArchiveProgress progress;
     private long revision;
     private int groupId;
@@ -75,19 +85,20 @@ public final class Archiver implements AutoCloseable {
     }
 
     /** Throws {@link Refused} if this node does not lead any more, or if the sink was changed. */
-    public Step step() throws IOException {
+    public Step step(Instant now) throws IOException {
         Seen seen = look();
-        BackupTarget opened = target;
-        if (opened == null) {
-            return new Step(true, open(seen));
+        if (target == null) {
+            return new Step(true, open(seen, now));
+        }
+        if (Duration.between(lookedAt, now).abs().compareTo(LOOK_INTERVAL) >= 0) {
+            lookAtTarget(seen, now);
         }
         long from = Math.max(seen.sink.readPosition(), seen.stream.earliest());
         if (builder == null && from == seen.stream.end()) {
             return Step.IDLE;
         }
-        Optional<Long> planned = progress.pending()
-                .filter(file -> seen.owns(file) && file.from() == from)
-                .map(ArchiveFile::to);
+        Optional<Long> planned =
+                unfinished(seen).filter(file -> file.from() == from).map(ArchiveFile::to);
         long to = planned.orElse(seen.stream.end());
         long maxBytes = planned.isPresent() ? Long.MAX_VALUE : settings.files().bytes();
         FileBuilder file = addSome(seen, from, to, maxBytes);
@@ -95,7 +106,7 @@ public final class Archiver implements AutoCloseable {
         boolean isOld = log.state().logTimeMillis() - file.firstStampMillis()
                 >= settings.files().ageMillis();
         if (file.writer().bytes() >= maxBytes || (isAtEnd && (planned.isPresent() || isOld))) {
-            return new Step(true, Optional.of(finish(file, seen, opened)));
+            return new Step(true, Optional.of(finish(file, seen, now)));
         }
         return new Step(!isAtEnd, Optional.empty());
     }
@@ -116,41 +127,67 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
-    /** Finishes what an earlier leader has uploaded, and returns that range if it was still pending. */
-    private Optional<ArchiveFile> open(Seen seen) throws IOException {
+    /** Finishes what an earlier attempt has uploaded, and returns that range. */
+    private Optional<ArchiveFile> open(Seen seen, Instant now) throws IOException {
         BackupTarget opened = settings.files().target().get();
         target = opened;
-        Archive.requireOwn(opened, FileName.histories(seen.cluster, groupId));
+        try (MachineView view = log.state().openView()) {
+            confirmations = new Confirmations(opened, Author.of(view, groupId));
+        }
         revision = seen.record.revision();
-        progress = continued(ArchiveProgress.of(seen.record), opened);
-        Optional<ArchiveFile> last = progress.last().filter(seen::owns);
-        if (last.isPresent()
-                && !opened.has(last.get().name().description())
-                && opened.has(last.get().events().name())) {
-            Archive.add(opened, last.get());
-        }
-        last.ifPresent(file -> advance(seen, file));
-        Optional<ArchiveFile> pending = progress.pending().filter(seen::owns);
-        if (pending.isPresent()
-                && opened.has(pending.get().events().name())
-                && opened.has(pending.get().index().name())) {
-            return Optional.of(publish(seen, opened));
-        }
-        return Optional.empty();
+        progress = ArchiveProgress.of(seen.record).at(settings.place());
+        describePassedFile(seen, opened);
+        Confirmations.Link link = lookAtTarget(seen, now);
+        Optional<ArchiveFile> unfinished = unfinished(seen);
+        return unfinished.isPresent() && confirmations().hasParts(unfinished.get())
+                ? Optional.of(publish(unfinished.get(), seen, link))
+                : Optional.empty();
     }
 
-    /** A new target continues the archive only if its files were copied there. */
-    private ArchiveProgress continued(ArchiveProgress stored, BackupTarget opened) throws IOException {
-        boolean isSamePlace = stored.place() == settings.place();
-        Optional<String> last = stored.last().map(file -> file.events().name());
-        if (last.isEmpty() || opened.has(last.get())) {
-            return stored.at(settings.place());
+    /** A stream that outgrows its hold_bytes moves the position, even past a file that has no description yet. */
+    private void describePassedFile(Seen seen, BackupTarget opened) throws IOException {
+        ArchiveFile last = progress.last().filter(seen::owns).orElse(null);
+        if (last != null
+                && seen.sink.losses().atMost() > 0
+                && seen.sink.readPosition() >= last.to()
+                && !opened.has(last.name().description())
+                && opened.has(last.events().name())) {
+            confirmations().after(last.predecessors().previous()).describe(last, true);
         }
-        if (isSamePlace && opened instanceof DirectoryTarget) {
-            throw new IOException(opened + " lacks " + last.get()
-                    + ", which was written last; all nodes must share the directory, or else name another target");
+    }
+
+    private Confirmations confirmations() {
+        return Objects.requireNonNull(confirmations);
+    }
+
+    /** Returns the last file if it was uploaded, but does not count as archived yet. Its description can no longer change. */
+    private Optional<ArchiveFile> uploaded(Seen seen) {
+        return progress.last().filter(file -> seen.owns(file) && seen.sink.readPosition() < file.to());
+    }
+
+    private Optional<ArchiveFile> unfinished(Seen seen) {
+        return uploaded(seen).or(() -> progress.pending().filter(seen::owns));
+    }
+
+    /** Throws unless the target has all that was archived so far. */
+    private Confirmations.Link link(Seen seen, Instant now) throws IOException {
+        Optional<FileName> previous = progress.archived(seen.sink.readPosition());
+        lookedAt = now;
+        if (previous.isPresent() || progress.isClaimed()) {
+            return confirmations().after(previous);
         }
-        return isSamePlace ? stored : ArchiveProgress.none(settings.place());
+        Confirmations.Link link = confirmations().claim(now);
+        if (Feature.CLAIMED_TARGETS.isIn(log.state().featureLevel())) {
+            store(progress.claimed());
+        }
+        return link;
+    }
+
+    private Confirmations.Link lookAtTarget(Seen seen, Instant now) throws IOException {
+        Confirmations.Link link = link(seen, now);
+        long micros = progress.last().map(file -> file.commits().latestMicros()).orElse(0L);
+        link.renew(Instant.EPOCH.plus(micros, ChronoUnit.MICROS), now);
+        return link;
     }
 
     private FileBuilder addSome(Seen seen, long from, long to, long maxBytes) throws IOException {
@@ -175,7 +212,7 @@ public final class Archiver implements AutoCloseable {
         return Objects.requireNonNull(builder);
     }
 
-    private ArchiveFile finish(FileBuilder built, Seen seen, BackupTarget opened) throws IOException {
+    private ArchiveFile finish(FileBuilder built, Seen seen, Instant now) throws IOException {
         ArchiveFile.Predecessors before = progress.predecessors(seen.history(), seen.sink.readPosition());
         FileWriter.Context context;
         try (MachineView view = log.state().openView()) {
@@ -183,17 +220,26 @@ public final class Archiver implements AutoCloseable {
         }
         builder = null;
         try (built) {
-            ArchiveFile file = built.writer().finish(context);
-            store(progress.uploading(file));
-            built.writer().upload(file, opened);
-            return publish(seen, opened);
+            Confirmations.Link link = link(seen, now);
+            ArchiveFile fresh = built.writer().finish(context);
+            ArchiveFile file = uploaded(seen).orElse(fresh);
+            if (!file.events().equals(fresh.events()) || !file.index().equals(fresh.index())) {
+                throw confirmations().lacksParts(file);
+            }
+            if (uploaded(seen).isEmpty()) {
+                store(progress.uploading(file));
+            }
+            link.upload(built.writer(), file);
+            return publish(file, seen, link);
         }
     }
 
-    private ArchiveFile publish(Seen seen, BackupTarget opened) throws IOException {
-        ArchiveFile file = progress.pending().orElseThrow();
-        store(progress.uploaded());
-        Archive.add(opened, file);
+    private ArchiveFile publish(ArchiveFile file, Seen seen, Confirmations.Link link) throws IOException {
+        boolean isRepeated = uploaded(seen).isPresent();
+        if (!isRepeated) {
+            store(progress.uploaded());
+        }
+        link.describe(file, isRepeated);
         advance(seen, file);
         return file;
     }

@@ -109,7 +109,7 @@ public final class ArchiveSinkType implements SinkType {
         return new Destination(
                         config.get(ArchiveAccess.TARGET),
                         config.limits(0, 1, true),
-                        () -> new TargetCheck(target, ports.state(), config.name()))
+                        () -> new TargetCheck(target, ports, config))
                 .borrowing(() -> ArchiveAccess.requireKeys(config.values(), ports))
                 .with(new ArchiveFiles(target, Sizes.parseBytes(config.get(FILE_SIZE)), config.get(FILE_AGE)));
     }
