@@ -67,7 +67,9 @@ class ArchiveClusterIT extends OnBackedUpCluster {
     /** Promise 12: An archive has each event exactly once, and the name of a file always means the same bytes. */
     @Test
     void shouldHaveEachEventOnceThroughCrashesLateUploadsAndAnOutageAndReplayIt() throws Exception {
-        assumeTrue(SeaweedServer.isInstalled() && isInstalled("duckdb"), "weed and duckdb are not installed");
+        assumeTrue(
+                SeaweedServer.isInstalled() && ArchivedItems.isInstalled("duckdb"),
+                "weed and duckdb are not installed");
         SeaweedServer server = new SeaweedServer(Files.createDirectory(directory.resolve("weed")));
         try (BucketRelay bucket = new BucketRelay(server.endpoint.getPort())) {
             start(3);
@@ -139,7 +141,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
         assertThat(refused("archive", "sql", plain(), "--history", history, "--table", "items", "--as-of", inGap))
                 .contains("changes were lost in the gap");
         assertThat(penstock("archive", "sql", plain(), "--history", history, "--table", "items", "--as-of", "latest"))
-                .contains("read_json_objects");
+                .contains("read_csv");
         assertRefusals();
     }
 
@@ -418,10 +420,5 @@ class ArchiveClusterIT extends OnBackedUpCluster {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static boolean isInstalled(String program) {
-        return Stream.of(System.getenv("PATH").split(":", -1))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
     }
 }

@@ -9,7 +9,8 @@ import dev.penstock.testkit.Seed;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
@@ -109,14 +110,20 @@ final class ArchivedItems implements Schema {
         return duckDb(IN_DUCKDB.formatted(snapshot.columns, query));
     }
 
+    static boolean isInstalled(String program) {
+        return Stream.of(System.getenv("PATH").split(":", -1))
+                .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
+    }
+
     static List<String> duckDb(String sql) throws IOException, InterruptedException {
+        // With a pipe, a long script and its long output would wait for each other.
+        Path script = Files.writeString(Files.createTempFile("query", ".sql"), sql);
         Process process = new ProcessBuilder(
                         "duckdb", "-bail", "-list", "-noheader", "-cmd", "set autoinstall_known_extensions = false")
                 .redirectErrorStream(true)
+                .redirectInput(script.toFile())
                 .start();
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(sql.getBytes(UTF_8));
-        }
+        Files.delete(script);
         String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(printed).isZero();
         return printed.lines().toList();

@@ -25,9 +25,6 @@ public final class FileWriter implements Closeable {
     /** A filled stream gets batches of this much JSON, however small those of the source were. */
     private static final int BATCH_BYTES = 512 << 10;
 
-    /** Stands for the group of a backfill's rows, which no group of a filled stream is. */
-    private static final int SOME_GROUP = Integer.MAX_VALUE;
-
     /** What the cluster knows of a range beside its events. */
     public record Context(
             String history,
@@ -101,7 +98,7 @@ public final class FileWriter implements Closeable {
         if (open == null || !now.equals(run) || now.isGap || batchBytes + json.length > BATCH_BYTES) {
             endBatch();
             open = new EventBatch.Builder(now.source, now.database, last);
-            open.forGroup(now.isExclusive ? SOME_GROUP : 0);
+            open.forGroup(now.isExclusive ? BatchHeader.ARCHIVED_GROUP : 0);
             batch = open;
             run = now;
         }

@@ -6,6 +6,7 @@ import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.broker.features.archives.sql.ArchivedTable;
 import dev.penstock.broker.features.archives.sql.DuckSql;
 import dev.penstock.broker.features.archives.sql.TableSearch;
 import dev.penstock.broker.features.streams.api.StartPositions;
@@ -137,7 +138,11 @@ final class StoredArchiveCommands {
             })
     static final class Sql extends OfArchive {
 
-        @Option(names = "--table", paramLabel = "SCHEMA.TABLE", required = true, description = "The table.")
+        @Option(
+                names = "--table",
+                paramLabel = "SCHEMA.TABLE",
+                required = true,
+                description = "The name of a table, which can be a partitioned one.")
         private String table = "";
 
         @Option(
@@ -159,7 +164,11 @@ final class StoredArchiveCommands {
             Optional<String> at = start.or(null);
             if (asOf == null) {
                 StartPosition end = position(Objects.requireNonNullElse(until, "latest"));
-                out().println(new DuckSql(search.changes(position(at.orElse("earliest")), end), root).changes());
+                ArchivedTable found = search.changes(position(at.orElse("earliest")), end);
+                found.lacks()
+                        .forEach(cause -> err().println("warning: the archive may lack changes of " + name().text()
+                                + " in this range, because for some of it " + cause));
+                out().println(DuckSql.changes(found, root));
             } else if (at.isPresent() || until != null) {
                 throw new CommandFailed(ExitCode.USAGE, "expected --as-of without --at, --after and --until", "");
             } else {
@@ -167,7 +176,7 @@ final class StoredArchiveCommands {
                         ? OptionalLong.empty()
                         : OptionalLong.of(ChronoUnit.MICROS.between(
                                 Instant.EPOCH, StartPositionOption.time(asOf.strip(), "latest or a time", err())));
-                out().println(new DuckSql(search.asOf(micros), root).asOf());
+                out().println(DuckSql.asOf(search.asOf(micros), root));
             }
         }
 

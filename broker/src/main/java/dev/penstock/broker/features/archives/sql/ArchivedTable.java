@@ -4,13 +4,20 @@ import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 
 /**
- * The events of one table within a range of an archive. Offsets are as clients know them.
+ * The events that a name stands for within a range of an archive. Offsets are as clients know them.
  *
  * @param files the names of the files with the events, of which there is at least one
- * @param version has the columns of the result
+ * @param parts the partitions, or the tables that have had the name. The first one gives the columns their order.
+ * @param lacks why the stream has not got all changes, in words that can follow "because"
  */
-public record ArchivedTable(List<String> files, long first, long end, List<Era> eras, TableVersion version) {
+public record ArchivedTable(List<String> files, long first, long end, List<Part> parts, List<String> lacks) {
 
-    /** The offsets between which the table had one version. */
+    /**
+     * @param last its names say which column of the result a column of this table is
+     * @param eras at least one, which can be empty
+     */
+    record Part(TableVersion last, List<Era> eras) {}
+
+    /** The offsets between which the events with the name of a version have that version. */
     record Era(TableVersion version, long first, long end) {}
 }

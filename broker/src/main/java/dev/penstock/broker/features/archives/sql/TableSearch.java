@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.archives.sql;
 
+import dev.penstock.broker.features.archives.sql.ArchivedTable.Era;
+import dev.penstock.broker.features.archives.sql.ArchivedTable.Part;
+import dev.penstock.broker.features.archives.sql.RowRules.Obstacle;
 import dev.penstock.storage.archive.Archive;
 import dev.penstock.storage.archive.ArchiveException;
 import dev.penstock.storage.archive.ArchiveFile;
@@ -7,38 +10,62 @@ import dev.penstock.storage.archive.ArchivePositions;
 import dev.penstock.storage.archive.FileName;
 import dev.penstock.storage.archive.IndexReader;
 import dev.penstock.storage.archive.Walk;
-import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.StartPosition;
-import dev.penstock.storage.model.StreamTables;
-import dev.penstock.storage.model.TableChange;
-import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.StreamTables.Stored;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds what an archive has of a table. Offsets are stored ones unless they are called shown. One thread, one use. */
+/**
+ * Finds what an archive has of a name. It reads the descriptions of the files that the query needs, and an index where the versions change.
+ * Offsets are stored ones unless they are called shown. One thread, one use.
+ */
 public final class TableSearch {
 
     private final Archive archive;
     private final ArchivePositions positions;
     private final TableName name;
-    private final SortedMap<Integer, StreamTables.Stored> versions = new TreeMap<>();
 
-    /** @param name the one that the table had at the end of the range, or has now */
+    /** A sink's transform can change, so each version counts as the first file has it that was read: that at the end of the range. */
+    private final SortedMap<Integer, Stored> versions = new TreeMap<>();
+
+    /** The names of the files of events, by their first offsets. */
+    private final NavigableMap<Long, String> passed = new TreeMap<>();
+
+    private final Set<FileName> learned = new HashSet<>();
+    private final List<ArchiveFile.Backfill> backfills = new ArrayList<>();
+    private final List<Beginning.Cut> gaps = new ArrayList<>();
+
+    /** By the id of a table, the last offset of a file that hides more of it than the file at the end of the range. */
+    private final Map<Integer, Long> hiddenUntil = new HashMap<>();
+
+    /** @param name the one that the table had at that time. If no table had had it by then, it means the first one that gets it. */
     public TableSearch(Archive archive, TableName name) {
         this.archive = archive;
         this.positions = new ArchivePositions(archive);
         this.name = name;
     }
 
+    // ---- the changes ----
+
+    /** Finds the events of each table while it had the name, and the earlier ones of the first table that has had it. */
     public ArchivedTable changes(StartPosition start, StartPosition until) throws IOException {
         long from = positions.resolve(start);
         long to = positions.resolve(until);
@@ -46,198 +73,269 @@ public final class TableSearch {
             throw new ArchiveException(
                     ArchiveException.Kind.OUT_OF_RANGE, "expected an end that is not before the start");
         }
-        Predicate<StreamTables.Stored> isInEffect = stored -> stored.offset() < to;
-        int tableId = identify(to, isInEffect);
-        List<ArchiveFile> files = files(from, to);
-        List<StreamTables.Stored> history = history(tableId, isInEffect);
-        return table(
-                files,
-                from,
-                to,
-                history.isEmpty() ? history(tableId, any -> true).subList(0, 1) : history);
+        ArchiveFile atEnd = learnEnds(to);
+        walkForward(from, to);
+        List<String> files = filesOf(from, to, atEnd);
+        TableVersion first = new TableNames(versions.values(), _ -> true)
+                .firstWith(name)
+                .orElseThrow(() -> new ArchiveException(
+                        ArchiveException.Kind.NOT_FOUND, "the archive has no table " + name.text()));
+        TableNames names = new TableNames(versions.values(), stored -> stored.offset() < to);
+        List<Stored> meant = meant(names, first);
+        List<Stored> inRange =
+                meant.stream().filter(one -> names.endOf(one, to) > from).toList();
+        List<Part> parts = inRange.stream()
+                .filter(one -> one.version().isPublished())
+                .collect(Collectors.groupingBy(one -> one.version().tableId()))
+                .values()
+                .stream()
+                .map(history -> part(names, history, from, to))
+                .sorted(Comparator.comparingInt(part -> -part.last().number()))
+                .toList();
+        TableVersion last = meant.isEmpty() ? first : meant.getLast().version();
+        return new ArchivedTable(
+                files, shown(from), shown(to), parts.isEmpty() ? List.of(empty(last, to)) : parts, lacks(inRange));
     }
+
+    /** Also learns the versions that retention had deleted before the end of the range. */
+    private void walkForward(long from, long to) throws IOException {
+        int lastVersion = -1;
+        try (Walk<ArchiveFile> walk = archive.files(from, to)) {
+            for (Optional<ArchiveFile> next = walk.next(); next.isPresent(); next = walk.next()) {
+                ArchiveFile file = next.get();
+                if (file.lastVersion() > lastVersion) {
+                    learn(file);
+                }
+                lastVersion = file.lastVersion();
+                passed.put(file.from(), file.events().name());
+            }
+        }
+    }
+
+    /** The last changes of a partition can have a version that was read after it was detached. */
+    private List<Stored> meant(TableNames names, TableVersion first) {
+        List<Stored> meant = new ArrayList<>();
+        Set<Integer> tables = new HashSet<>();
+        for (Stored stored : names.all()) {
+            TableVersion version = stored.version();
+            boolean wasMeant = tables.remove(version.tableId());
+            if (isMeant(version, first) || (wasMeant && version.has(TableTrait.EARLY_ANCESTORS))) {
+                meant.add(stored);
+                tables.add(version.tableId());
+            }
+        }
+        return meant;
+    }
+
+    private boolean isMeant(TableVersion version, TableVersion first) {
+        boolean isOfFirst = (first.name().equals(name) && version.tableId() == first.tableId())
+                || TableNames.isBelow(TableNames.oidOf(name, first).orElseThrow(), version);
+        return TableNames.oidOf(name, version).isPresent() || (isOfFirst && version.number() < first.number());
+    }
+
+    /** A partition that is not published has been detached, or else the others say that they are not all. */
+    private List<String> lacks(List<Stored> inRange) {
+        return inRange.stream()
+                .map(Stored::version)
+                .filter(version -> !version.isDropped())
+                .flatMap(version -> {
+                    boolean isPart = !version.name().equals(name)
+                            && TableNames.oidOf(name, version).isPresent();
+                    return isPart && !version.isPublished()
+                            ? Stream.empty()
+                            : RowRules.unsent(version)
+                                    .or(() -> isPart ? RowRules.obstacleOfWhole(version) : Optional.empty())
+                                    .stream();
+                })
+                .map(Obstacle::cause)
+                .distinct()
+                .toList();
+    }
+
+    // ---- the rows at a time ----
 
     /** @param micros empty for the last transaction that the archive has */
     public ArchivedTable asOf(OptionalLong micros) throws IOException {
         long to = micros.isPresent() ? positions.firstCommitAt(micros.getAsLong() + 1) : positions.endOfTransactions();
-        Predicate<StreamTables.Stored> isInEffect = stored -> stored.offset() < to
+        Predicate<Stored> isInEffect = stored -> stored.offset() < to
                 || (stored.offset() == to && stored.version().origin().micros() <= micros.orElse(Long.MAX_VALUE));
-        int tableId = identify(to, isInEffect);
-        long from = archive.numbering().stored(lastBackfill(tableId, to).first());
-        List<ArchiveFile> files = files(from, to);
-        requireNoGap(files, from, to);
-        List<StreamTables.Stored> history = history(tableId, isInEffect);
-        for (int i = 1; i < history.size(); i++) {
-            if (history.get(i).offset() >= from) {
-                requireHarmless(history.get(i - 1).version(), history.get(i));
+        ArchiveFile atEnd = learnEnds(to);
+        hiddenUntil.clear();
+        List<Beginning> beginnings = walkBack(tablesAt(isInEffect), isInEffect, to);
+        for (Beginning one : beginnings) {
+            if (!one.isKnown()) {
+                long offset = one.cut().offset();
+                throw unknown(
+                        one.table(),
+                        one.cut().reason() + (offset < 0 ? "" : " at offset " + FileName.offset(shown(offset))),
+                        "a backfill of " + one.table().name().text() + " makes them known from its end on");
             }
         }
-        ArchivedTable table = table(files, from, to, history);
-        for (ArchivedTable.Era era : table.eras()) {
-            requireKey(era.version());
-        }
-        requireKey(table.version());
-        return table;
+        long from = beginnings.stream().mapToLong(Beginning::first).min().orElseThrow();
+        List<String> files = filesOf(from, to, atEnd);
+        TableNames names = new TableNames(versions.values(), isInEffect);
+        List<Part> parts = beginnings.stream()
+                .map(one -> part(names, names.history(one.table().tableId()), one.first(), to))
+                .toList();
+        return new ArchivedTable(files, shown(from), shown(to), parts, List.of());
     }
 
-    /** A sink's transform can change, so the versions count as the file at the end of the range has them. */
-    private int identify(long to, Predicate<StreamTables.Stored> isInEffect) throws IOException {
-        ArchiveFile atEnd = fileAt(to);
+    /** Returns the tables that have the rows of the name. Throws if no backfill could tell these rows. */
+    private List<TableVersion> tablesAt(Predicate<Stored> isInEffect) throws ArchiveException {
+        TableNames then = new TableNames(versions.values(), isInEffect);
+        TableNames ever = new TableNames(versions.values(), _ -> true);
+        TableName nameThen = then.firstWith(name).isPresent()
+                ? name
+                : ever.firstWith(name)
+                        .flatMap(later -> then.formerName(name, later))
+                        .orElse(name);
+        List<TableVersion> tables = then.parts(nameThen);
+        for (TableVersion table : tables) {
+            Optional<Obstacle> obstacle = RowRules.obstacle(table)
+                    .or(() -> table.name().equals(nameThen) ? Optional.empty() : RowRules.obstacleOfWhole(table))
+                    .or(() -> foundLater(table, ever));
+            if (obstacle.isPresent()) {
+                throw unknown(
+                        table,
+                        obstacle.get().cause(),
+                        "to know them from now on, " + obstacle.get().cure() + ", and take a backfill");
+            }
+        }
+        return tables;
+    }
+
+    /** An earlier release has stored no traits, but a version with the same membership had the same actions and the same row filter. */
+    private static Optional<Obstacle> foundLater(TableVersion table, TableNames ever) {
+        return ever.history(table.tableId()).stream()
+                .map(Stored::version)
+                .filter(later -> later.origin().terms().membership()
+                                == table.origin().terms().membership()
+                        && !later.has(TableTrait.UNSENT_PARTS))
+                .flatMap(later -> RowRules.unsent(later).stream())
+                .findFirst();
+    }
+
+    /** Reads descriptions, the newest first, until each table has its backfill or one cannot have any. */
+    private List<Beginning> walkBack(List<TableVersion> tables, Predicate<Stored> isInEffect, long to)
+            throws IOException {
+        List<Beginning> found = beginnings(tables, isInEffect);
+        Optional<ArchiveFile> later = Optional.empty();
+        try (Walk<ArchiveFile> walk = archive.filesBackFrom(to)) {
+            for (Optional<ArchiveFile> next = walk.next(); next.isPresent(); later = next, next = walk.next()) {
+                ArchiveFile file = next.get();
+                boolean hasNews = note(file, to);
+                if (later.isPresent() && later.get().lastVersion() > file.lastVersion()) {
+                    hasNews |= learn(later.get());
+                }
+                found = hasNews ? beginnings(tables, isInEffect) : found;
+                if (isFinal(found, file)) {
+                    found = learn(file) ? beginnings(tables, isInEffect) : found;
+                    if (isFinal(found, file)) {
+                        return found;
+                    }
+                }
+            }
+        }
+        return later.isPresent() && learn(later.get()) ? beginnings(tables, isInEffect) : found;
+    }
+
+    private static boolean isFinal(List<Beginning> found, ArchiveFile oldest) {
+        return found.stream().allMatch(one -> one.isFinalFrom(oldest.from()))
+                || found.stream().anyMatch(one -> !one.isKnown() && one.isFinalFrom(oldest.from()));
+    }
+
+    /** The changes that a gap has lost can be older than its event, so one at the very end counts too. Returns whether there was anything. */
+    private boolean note(ArchiveFile file, long to) {
+        passed.put(file.from(), file.events().name());
+        file.backfills().stream().filter(one -> one.end() <= shown(to)).forEach(backfills::add);
+        file.gaps().stream()
+                .filter(gap -> gap <= shown(to))
+                .forEach(gap -> gaps.add(new Beginning.Cut(stored(gap), "changes were lost in the gap")));
+        return !file.backfills().isEmpty() || !file.gaps().isEmpty();
+    }
+
+    private List<Beginning> beginnings(List<TableVersion> tables, Predicate<Stored> isInEffect) {
+        TableNames names = new TableNames(versions.values(), isInEffect);
+        List<Beginning.Backfill> read = backfills.stream()
+                .flatMap(one -> names
+                        .readBy(one.table(), stored(one.first()), stored(one.end()))
+                        .map(tableId -> new Beginning.Backfill(tableId, stored(one.first())))
+                        .stream())
+                .toList();
+        List<Beginning> found = new ArrayList<>();
+        for (TableVersion table : tables) {
+            List<Beginning.Cut> cuts = new ArrayList<>(gaps);
+            Optional.ofNullable(hiddenUntil.get(table.tableId()))
+                    .ifPresent(offset -> cuts.add(new Beginning.Cut(offset, "the archive had another transform")));
+            found.add(Beginning.of(names.history(table.tableId()), read, cuts));
+        }
+        return found;
+    }
+
+    private ArchiveException unknown(TableVersion table, String cause, String cure) {
+        String part = table.name().equals(name) ? "" : " (" + table.name().text() + ")";
+        return new ArchiveException(
+                ArchiveException.Kind.NOT_WHOLE,
+                "the rows of " + name.text() + part + " at that time are not known, because " + cause + "; " + cure);
+    }
+
+    // ---- both ----
+
+    /** Learns the versions at the end of the range and the later ones, and returns the file at that end. */
+    private ArchiveFile learnEnds(long to) throws IOException {
+        Optional<FileName> last = archive.at(to);
+        ArchiveFile atEnd = archive.describe(last.isPresent() ? last.get() : archive.first());
         learn(atEnd);
         if (archive.newest().lastVersion() > atEnd.lastVersion()) {
             learn(archive.newest());
         }
-        List<StreamTables.Stored> all = List.copyOf(versions.values());
-        return new StreamTables(0, all.stream().filter(isInEffect).toList())
-                .named(name)
-                .or(() -> new StreamTables(0, all).named(name))
-                .orElseThrow(() -> new ArchiveException(
-                        ArchiveException.Kind.NOT_FOUND,
-                        "the archive has no table " + name.text()
-                                + "; the events of a partitioned table can have the names of its partitions"))
-                .tableId();
+        return atEnd;
     }
 
-    private void learn(ArchiveFile file) throws IOException {
-        IndexReader.versionsIn(archive, file)
-                .forEach(stored -> versions.putIfAbsent(stored.version().number(), stored));
-    }
-
-    private List<StreamTables.Stored> history(int tableId, Predicate<StreamTables.Stored> isInEffect) {
-        return versions.values().stream()
-                .filter(stored -> stored.version().tableId() == tableId
-                        && !stored.version().isPreview())
-                .filter(isInEffect)
-                .toList();
-    }
-
-    private ArchiveFile fileAt(long offset) throws IOException {
-        return archive.describe(archive.at(offset).orElseThrow());
-    }
-
-    private ArchiveFile.Backfill lastBackfill(int tableId, long to) throws IOException {
-        try (Walk<ArchiveFile> files = archive.filesBackFrom(to)) {
-            for (Optional<ArchiveFile> file = files.next(); file.isPresent(); file = files.next()) {
-                Optional<ArchiveFile.Backfill> found = file.get().backfills().stream()
-                        .filter(one -> one.end() <= shown(to) && hadName(tableId, one))
-                        .max(Comparator.comparingLong(ArchiveFile.Backfill::first));
-                if (found.isPresent()) {
-                    return found.get();
-                }
-            }
-        }
-        throw unknown("the archive has no backfill of it that had finished by then");
-    }
-
-    private boolean hadName(int tableId, ArchiveFile.Backfill backfill) {
-        List<StreamTables.Stored> then = versions.values().stream()
-                .filter(stored -> shown(stored.offset()) <= backfill.end())
-                .toList();
-        return new StreamTables(0, then)
-                .named(backfill.table())
-                .filter(table -> table.tableId() == tableId)
-                .isPresent();
-    }
-
-    /** Also learns the versions that retention had deleted before the end of the range. */
-    private List<ArchiveFile> files(long from, long to) throws IOException {
+    /** Returns the names of the files of events that a walk has passed, or one for an empty range. Throws unless they are all there. */
+    private List<String> filesOf(long from, long to, ArchiveFile atEnd) throws IOException {
         if (from == to) {
-            ArchiveFile file = fileAt(to);
-            archive.bytesOf(file.from(), file.to());
-            return List.of(file);
+            long unused = archive.bytesOf(atEnd.from(), atEnd.to());
+            return List.of(atEnd.events().name());
         }
-        archive.bytesOf(from, to);
-        List<ArchiveFile> files = new ArrayList<>();
-        try (Walk<ArchiveFile> walk = archive.files(from, to)) {
-            for (Optional<ArchiveFile> file = walk.next(); file.isPresent(); file = walk.next()) {
-                if (files.isEmpty()
-                        || file.get().lastVersion() > files.getLast().lastVersion()) {
-                    learn(file.get());
-                }
-                files.add(file.get());
+        long unused = archive.bytesOf(from, to);
+        return List.copyOf(
+                passed.subMap(Objects.requireNonNull(passed.floorKey(from)), to).values());
+    }
+
+    /** Returns false if it has read the index of this file before. */
+    private boolean learn(ArchiveFile file) throws IOException {
+        if (!learned.add(file.name())) {
+            return false;
+        }
+        for (Stored stored : IndexReader.versionsIn(archive, file)) {
+            TableVersion here = stored.version();
+            Stored known = versions.putIfAbsent(here.number(), stored);
+            if (known != null && !here.columns().containsAll(known.version().columns())) {
+                hiddenUntil.merge(here.tableId(), file.to() - 1, Math::max);
             }
         }
-        return files;
+        return true;
     }
 
-    /** The changes that a gap has lost can be older than its event, so one at the very end counts too. */
-    private void requireNoGap(List<ArchiveFile> files, long from, long to) throws IOException {
-        List<Long> gaps = new ArrayList<>(fileAt(to).gaps());
-        files.reversed().forEach(file -> gaps.addAll(file.gaps()));
-        for (long gap : gaps) {
-            if (gap >= shown(from) && gap <= shown(to)) {
-                throw unknown("changes were lost in the gap at offset " + FileName.offset(gap));
-            }
-        }
+    private Part part(TableNames names, List<Stored> history, long from, long to) {
+        List<Era> eras = history.stream()
+                .map(one -> new Era(one.version(), shown(Math.max(from, one.offset())), shown(names.endOf(one, to))))
+                .filter(era -> era.first() < era.end())
+                .toList();
+        TableVersion last = history.getLast().version();
+        return eras.isEmpty() ? empty(last, to) : new Part(last, eras);
     }
 
-    private void requireHarmless(TableVersion before, StreamTables.Stored after) throws ArchiveException {
-        for (TableChange change : TableChange.between(before, after.version())) {
-            if (!isHarmless(change, before, after.version())) {
-                throw unknown("its rows may have changed without events ("
-                        + change.kind().word() + " at offset " + FileName.offset(shown(after.offset())) + ")");
-            }
-        }
-    }
-
-    private static boolean isHarmless(TableChange change, TableVersion before, TableVersion after) {
-        Optional<TableColumn> now = after.column(change.column());
-        Optional<ColumnType> was =
-                now.flatMap(column -> before.column(column.id())).map(TableColumn::type);
-        return switch (change.kind()) {
-            case TABLE_RENAMED,
-                    ANCESTORS_CHANGED,
-                    COLUMN_DROPPED,
-                    COLUMN_RENAMED,
-                    NULLABILITY_CHANGED,
-                    REPLICA_IDENTITY_CHANGED -> true;
-            case COLUMN_ADDED -> DuckValues.ofOldRows(now.orElseThrow()).isPresent();
-            case LABELS_CHANGED ->
-                now.orElseThrow().type().labels().containsAll(was.orElseThrow().labels());
-            case TYPE_CHANGED ->
-                was.orElseThrow().hasSameTexts(now.orElseThrow().type());
-            default -> false;
-        };
-    }
-
-    private void requireKey(TableVersion version) throws ArchiveException {
-        boolean tellsOldKeys = version.replicaIdentity() != TableVersion.ReplicaIdentity.INDEX
-                || version.identityColumns().containsAll(version.key());
-        if (version.key().isEmpty() || !tellsOldKeys) {
-            throw new ArchiveException(
-                    ArchiveException.Kind.NOT_WHOLE,
-                    "the rows of " + name.text()
-                            + " cannot be followed, because it has no key, or the archive or the replica identity leaves that out");
-        }
-    }
-
-    private ArchivedTable table(List<ArchiveFile> files, long from, long to, List<StreamTables.Stored> history) {
-        List<ArchivedTable.Era> eras = new ArrayList<>();
-        for (int i = 0; i < history.size(); i++) {
-            TableVersion version = history.get(i).version();
-            long first = Math.max(from, history.get(i).offset());
-            long end = i + 1 < history.size() ? history.get(i + 1).offset() : to;
-            if (first < end && !version.isDropped()) {
-                eras.add(new ArchivedTable.Era(version, shown(first), shown(end)));
-            }
-        }
-        TableVersion last = history.get(history.size() - 1).version();
-        return new ArchivedTable(
-                files.stream().map(file -> file.events().name()).toList(),
-                shown(from),
-                shown(to),
-                eras.isEmpty() ? List.of(new ArchivedTable.Era(last, shown(to), shown(to))) : eras,
-                last);
-    }
-
-    private ArchiveException unknown(String reason) {
-        return new ArchiveException(
-                ArchiveException.Kind.NOT_WHOLE,
-                "the rows of " + name.text() + " at that time are not known, because " + reason
-                        + "; a backfill makes them known from its end on");
+    private Part empty(TableVersion version, long at) {
+        return new Part(version, List.of(new Era(version, shown(at), shown(at))));
     }
 
     private long shown(long offset) {
         return archive.numbering().shown(offset);
+    }
+
+    private long stored(long shown) {
+        return archive.numbering().stored(shown);
     }
 }
