@@ -104,11 +104,13 @@ public final class GroupSeeks {
             Reply.SeekDone done) {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         long until = changed(group, end).endOffset();
+        // The read position passes the events after the group's end, which it has not got.
+        long from = Math.min(done.from(), group.config().endOffset());
         return new SeekResult(
                 index,
-                stream.shown(done.from()),
+                stream.shown(from),
                 stream.shown(done.to()),
-                done.to() - done.from(),
+                done.to() - from,
                 Math.max(0, Math.min(until, stream.end()) - done.to()),
                 until == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(stream.shown(until)),
                 positions.warnings(view, stream, asked, done.to(), until));

@@ -31,7 +31,7 @@ public record SeekPreview(long events, long again, long skipped, boolean exact) 
         GroupFilter filter = GroupFilter.ifReadable(group)
                 .orElseGet(() -> GroupFilter.compile(EventFilter.ALL))
                 .until(end);
-        long position = group.readPosition();
+        long position = Math.min(group.readPosition(), group.config().endOffset());
         List<Part> between = parts(scan, Math.min(to, position), Math.min(Math.max(to, position), end));
         List<Part> after = parts(scan, Math.max(to, position), end);
         Queue<Part> unfinished = new ArrayDeque<>(between);

@@ -95,7 +95,8 @@ class WaitApiTest extends OnTestNode {
         assertThat(check("x")).isEqualTo("finished");
 
         node.groups.insert(3);
-        assertThat(node.groups.receive("x", 1).deliveries()).isEmpty();
+        // The leader does the same from time to time for a group that is polled.
+        post(200, "/v1/groups/x/seek", "{'to':'latest'}");
 
         assertThat(Json.trustedObject(client.call("GET", "/v1/groups/x", TestNode.ADMIN, "")
                                 .body())
@@ -103,6 +104,10 @@ class WaitApiTest extends OnTestNode {
                         .asInt())
                 .isEqualTo(2);
         assertThat(check("x")).startsWith("WAIT_FAILED").contains("x --at 0000000000000002 --no-end");
+        JsonNode planned = post(200, "/v1/groups/x/seek", "{'to':{'offset':'2'},'until':null,'dry_run':true}");
+        assertThat(List.of("/from", "/matching/again", "/matching/events"))
+                .map(member -> planned.at(member).asInt())
+                .containsExactly(2, 0, 3);
         post(200, "/v1/groups/x/seek", "{'to':{'offset':'2'},'until':null}");
         finish("x", 3);
         assertThat(check("x")).isEqualTo("finished");
