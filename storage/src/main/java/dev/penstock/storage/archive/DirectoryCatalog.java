@@ -57,8 +57,7 @@ final class DirectoryCatalog implements Catalog {
 
     private RecentNames scanRecent() throws IOException {
         RecentNames names = new RecentNames(recentCount);
-        directory.forEachName(
-                FileName.DESCRIPTIONS, name -> FileName.parse(name).ifPresent(names::add));
+        directory.forEachName(FileName.DESCRIPTIONS, names::add);
         return names;
     }
 

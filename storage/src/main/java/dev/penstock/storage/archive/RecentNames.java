@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.penstock.storage.codec.Digests;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -26,16 +27,39 @@ final class RecentNames {
     private static final String FORMAT = "1 ";
     private static final int CHECKSUM_BYTES = 64;
 
+    private record Dropped(String after, String before) {}
+
     private final int count;
     private final SortedMap<String, FileName> firsts = new TreeMap<>();
     private final SortedMap<String, NavigableSet<FileName>> newest = new TreeMap<>();
+    private List<Dropped> dropped = List.of();
+    private long parsed;
 
     /** @param count how many of the newest names each history keeps */
     RecentNames(int count) {
         this.count = count;
     }
 
-    /** Takes the names in any order. */
+    /**
+     * Takes the name of any file, in any order. Names sort as their ranges do, so most of them lie between two that were taken before, and are
+     * dropped without the cost of parsing them.
+     */
+    void add(String file) {
+        for (Dropped between : dropped) {
+            if (file.compareTo(between.after) > 0 && file.compareTo(between.before) < 0) {
+                return;
+            }
+        }
+        FileName.parse(file).ifPresent(this::add);
+        if (++parsed % count == 0) {
+            dropped = firsts.values().stream()
+                    .filter(first -> of(first.history()).size() == count)
+                    .map(first -> new Dropped(
+                            first.description(), of(first.history()).first().description()))
+                    .toList();
+        }
+    }
+
     void add(FileName name) {
         firsts.merge(name.history(), name, BinaryOperator.minBy(FileName.ORDER));
         keepLast(newest.computeIfAbsent(name.history(), _ -> new TreeSet<>(FileName.ORDER)), name, count);
@@ -84,7 +108,7 @@ final class RecentNames {
         if (!text.startsWith(names.heading(changedAt)) || !Arrays.equals(bytes, withChecksum(text))) {
             return Optional.empty();
         }
-        text.lines().forEach(line -> FileName.parse(line).ifPresent(names::add));
+        text.lines().forEach(names::add);
         return Optional.of(names);
     }
 
