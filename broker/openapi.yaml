@@ -6473,6 +6473,43 @@ paths:
           $ref: "#/components/responses/Problem.GROUP_CHANGED.MASTER_KEY"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sinks/{sink}/tables:
+    get:
+      operationId: listArchiveTables
+      tags:
+      - sinks
+      summary: "Get from when an archive can show each table as it was, or why it cannot."
+      security:
+      - bearer:
+        - view
+      - bearer:
+        - admin
+      parameters:
+      - name: sink
+        in: path
+        schema:
+          type: string
+        required: true
+      responses:
+        "200":
+          description: The tables.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ArchiveTables"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/fills:
     post:
       operationId: fillStream
@@ -7655,6 +7692,64 @@ components:
       required:
       - resources
       additionalProperties: false
+    ArchiveTable:
+      type: object
+      properties:
+        table:
+          type: string
+        from:
+          type:
+          - string
+          - "null"
+          format: date-time
+          description: "`--as-of` has an answer for each time from this one on, up to the end of the archive."
+        reason:
+          type:
+          - string
+          - "null"
+          description: Why `--as-of` has no answer for the present.
+        backfilled_at:
+          type:
+          - string
+          - "null"
+          format: date-time
+          description: The end of the newest backfill with which a query can begin.
+        backfill:
+          type: string
+          enum:
+          - none
+          - due
+          - running
+          - failed
+          - useless
+          description: The state of its next backfill.
+        obstacle:
+          type:
+          - string
+          - "null"
+          description: "Why that backfill has failed, or is useless."
+      required:
+      - table
+      - from
+      - reason
+      - backfilled_at
+      - backfill
+      - obstacle
+    ArchiveTables:
+      type: object
+      properties:
+        backfill_every:
+          type: string
+          pattern: "^[0-9]+m?s$"
+          description: The period of the archive's own backfills. It is 0 if the archive takes none.
+        tables:
+          type: array
+          items:
+            $ref: "#/components/schemas/ArchiveTable"
+          description: "The published tables, by name."
+      required:
+      - backfill_every
+      - tables
     AuditEntry:
       type: object
       properties:
@@ -8391,6 +8486,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: "The risks to run on purpose, which are otherwise refused."
       additionalProperties: false
     Database:
@@ -8789,7 +8885,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -9043,6 +9140,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling."
         columns:
           type: array
@@ -9937,7 +10035,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -10205,7 +10304,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Null restores the default."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
         ordering:
           type: string
           enum:
@@ -10616,6 +10716,9 @@ components:
         file_age:
           $ref: "#/components/schemas/DurationInput"
           description: "Age of its first event at which a file is closed, from 1s to 24h. Default: 300s."
+        backfill_every:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time after which the archive backfills a table again, at most 365d. With 0 it takes no backfill by itself. Without this, it is 30d, or 0 if the archive was created before the upgrade to 0.8.0."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -10627,6 +10730,25 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - shared_backfill
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+            - hidden_action
+            - key_spelling
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -10809,7 +10931,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -10972,7 +11095,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         until:
           $ref: "#/components/schemas/Start"
           description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
@@ -11167,7 +11291,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11314,7 +11439,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11460,7 +11586,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11613,7 +11740,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11772,7 +11900,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11915,7 +12044,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12096,7 +12226,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12236,7 +12367,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12361,7 +12493,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12424,6 +12557,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Default: [], none."
         columns:
           type: array
@@ -12573,7 +12707,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12761,7 +12896,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
       additionalProperties: false
       required:
       - name
@@ -12931,7 +13067,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Default: [], no risk."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         type:
           type: string
           enum:
@@ -13489,6 +13626,7 @@ components:
           - time_zone
           - hidden_action
           - key_spelling
+          - unanswered_tables
           description: The name with which `accept` allows it.
         cause:
           type: string
@@ -13682,6 +13820,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: "With `shared_backfill`, several consumers may get the rows."
       additionalProperties: false
     RetentionLimits:
@@ -14337,6 +14476,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: The risks that it runs on purpose.
         warnings:
           type: array
@@ -14516,7 +14656,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Null restores the default."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
       additionalProperties: true
       description: It may also have the settings of the sink's type. Null restores the default of one.
     SinkGap:
@@ -15119,6 +15260,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: "With `shared_backfill`, several consumers may get the rows."
       required:
       - table
@@ -15708,6 +15850,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Null restores the default."
         columns:
           type: array
@@ -15799,6 +15942,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Default: [], none."
         columns:
           type: array
@@ -16587,6 +16731,7 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
+            - unanswered_tables
           description: The risks that it runs on purpose.
         warnings:
           type: array
@@ -16855,7 +17000,8 @@ components:
             - time_zone
             - hidden_action
             - key_spelling
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling. Null restores the default."
+            - unanswered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
       additionalProperties: false
     Webhooks:
       type: object

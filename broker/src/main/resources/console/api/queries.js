@@ -96,6 +96,8 @@ export const destinations = () => get(['sinks'], {all: true});
 /** @type {(name: string) => Api.Query<Api.Sink>} */
 export const sink = (name) => get(['sinks', name]);
 
+/** @type {(name: string) => Api.Query<Api.ArchiveTables>} */
+export const archiveTables = (name) => get(['sinks', name, 'tables']);
 /** @type {(name: string) => Api.Query<Api.SinkVerification>} */
 export const sinkVerification = (name) => get(['sinks', name, 'verification']);
 

@@ -97,5 +97,6 @@ declare namespace Api {
     type SinkValue = Json;
     type SinkSettings = Record<string, SinkValue>;
     type Sink = Schema<'Sink'>;
+    type ArchiveTables = Schema<'ArchiveTables'>;
     type SinkVerification = Schema<'SinkVerification'>;
 }

@@ -16,6 +16,7 @@ import {component, h} from '../ui/h.js';
 import {loaded, PageHead, tabs} from '../ui/layout.js';
 import {rangeSwitch} from '../ui/range.js';
 import {badge, isolated} from '../ui/text.js';
+import {ArchiveTables} from '../destinations/archive.js';
 import {Attempts} from '../destinations/attempts.js';
 import {DeadLetters} from './dead-letters.js';
 import {Seek, Settings} from './dialogs.js';
@@ -73,7 +74,9 @@ function body(route, group, destination) {
             ]),
             !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),
         view ? view() : [
-            destination && 'type' in destination && Verification({sink: destination}),
+            destination && 'type' in destination && (destination.type === 'archive'
+                ? ArchiveTables({name: destination.name})
+                : Verification({sink: destination})),
             Charts({route, group}),
             h('div.columns', settingsCard(group, edit),
                 destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination))),

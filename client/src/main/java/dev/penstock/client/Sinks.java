@@ -158,6 +158,11 @@ public final class Sinks {
         return requests.call("POST", path(sink, "/verification/cancel"), Json.EMPTY_OBJECT, true, Verification.class);
     }
 
+    /** Returns from when an archive can show each table as it was, or why it cannot, as the JSON of the HTTP API. */
+    public JsonNode tables(String archive) {
+        return requests.get(path(archive, "/tables"), JsonNode.class);
+    }
+
     /** Ends the alerts about a gap and about a stale copy. The client does not repeat this request. */
     public SinkInfo acceptGap(String sink) {
         return post(sink, "/accept-gap", false);

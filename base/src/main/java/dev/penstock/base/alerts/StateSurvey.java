@@ -264,7 +264,8 @@ public record StateSurvey(
             boolean hangs,
             OptionalLong gapWallMillis,
             Failure stale,
-            Verified verified) {
+            Verified verified,
+            Optional<Unanswered> unanswered) {
 
         boolean hasSomethingToReport() {
             return !disabled.isEmpty()
@@ -272,9 +273,19 @@ public record StateSurvey(
                     || hangs
                     || gapWallMillis.isPresent()
                     || !stale.isEmpty()
-                    || !verified.equals(Verified.NOTHING);
+                    || !verified.equals(Verified.NOTHING)
+                    || unanswered.isPresent();
         }
     }
+
+    /**
+     * The tables that an archive cannot backfill.
+     *
+     * @param cause that of the first table
+     * @param needsBackfill whether the archive would not notice soon that this cause is gone
+     * @param accept the value of {@code --accept} that ends the alert for the tables which no backfill can help
+     */
+    public record Unanswered(List<String> tables, Failure cause, boolean needsBackfill, String accept) {}
 
     /**
      * @param differences how many rows of a copy are known to differ from the source

@@ -27,7 +27,9 @@ public enum Risk {
     /** Its body or format makes a delete look like a new row. Without this word it is not refused, but gets only the actions of rows. */
     HIDDEN_ACTION,
     /** It tells rows apart by the text of a key, although Postgres takes several texts for the same key. */
-    KEY_SPELLING;
+    KEY_SPELLING,
+    /** An archive has tables that it can never show as they were. That is not refused, but raises an alert. */
+    UNANSWERED_TABLES;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -265,6 +265,7 @@ public final class Node implements AutoCloseable {
         open.add("sinks", services.sinks.task());
         open.add("fills", services.fills).start(disks::smallestDiskBytes);
         open.add("replays", services.replays).start();
+        open.add("backfills of archives", services.archiveBackfills).start();
         open.add("verifications", services.verifier).start();
         open.add("backups", services.backups).start(started);
         HistoryCopy copy = new HistoryCopy(

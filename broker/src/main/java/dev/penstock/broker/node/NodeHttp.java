@@ -4,6 +4,7 @@ import dev.penstock.base.config.NodeConfig;
 import dev.penstock.base.ports.DaemonThreads;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.broker.engine.events.EventSearch;
+import dev.penstock.broker.features.archives.api.ArchiveTableApi;
 import dev.penstock.broker.features.archives.api.FillApi;
 import dev.penstock.broker.features.backups.api.BackupRoutes;
 import dev.penstock.broker.features.console.ConsoleRoutes;
@@ -244,6 +245,7 @@ final class NodeHttp implements AutoCloseable {
                 groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream);
         routes.addAll(new WebhookRoutes(sinks).routes());
         routes.addAll(new SinkRoutes(sinks).routes());
+        routes.addAll(new ArchiveTableApi(services.ports, Clock.systemUTC(), readers).routes());
         routes.addAll(new FillApi(services.fills, readers).routes());
         routes.addAll(new VerificationApi(services.verifier, readers).routes());
         routes.addAll(resourceSections(config, services, stream).routes(services.audit));

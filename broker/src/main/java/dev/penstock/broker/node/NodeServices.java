@@ -15,6 +15,8 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.archives.FillPorts;
 import dev.penstock.broker.features.archives.FillService;
+import dev.penstock.broker.features.archives.answers.Answers;
+import dev.penstock.broker.features.archives.answers.BackfillTask;
 import dev.penstock.broker.features.archives.replay.ReplayService;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.documents.DocumentService;
@@ -116,6 +118,7 @@ final class NodeServices {
     final NodeSinks sinks;
     final FillService fills;
     final ReplayService replays;
+    final BackfillTask archiveBackfills;
     final Verifier verifier;
 
     final SendService sending;
@@ -157,7 +160,8 @@ final class NodeServices {
                         commits,
                         batches,
                         network.counters().responseMemory().turn(),
-                        CopyRecords::awaited));
+                        (view, group) -> CopyRecords.awaited(view, group)
+                                .or(() -> Answers.awaited(view, group, System.currentTimeMillis()))));
         tests = NodeSettings.isThrowaway(config)
                 ? Optional.of(open.add("tests", new TestService(groups, waits, new CommandExecutor(submitter, ports))))
                 : Optional.empty();
@@ -189,6 +193,7 @@ final class NodeServices {
                 ScratchDirectory.of(config)));
         replays = new ReplayService(
                 submitter, ports, network.counters().responseMemory().turn(), fills);
+        archiveBackfills = new BackfillTask(fills);
         metrics.watchCopies(sinks.service().copies()::all);
         verifier = new Verifier(
                 new Verifications(

@@ -59,7 +59,8 @@ import software.amazon.awssdk.services.sqs.model.Message;
 class ArchiveClusterIT extends OnBackedUpCluster {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Map<String, String> SMALL_FILES = Map.of("file_size", "32KiB", "file_age", "1s");
+    private static final Map<String, String> SMALL_FILES =
+            Map.of("file_size", "32KiB", "file_age", "1s", "backfill_every", "0");
 
     private final ArchivedItems items = new ArchivedItems();
     private final List<ArchivedItems.Snapshot> snapshots = new ArrayList<>();
@@ -72,7 +73,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
                 "weed and duckdb are not installed");
         SeaweedServer server = new SeaweedServer(Files.createDirectory(directory.resolve("weed")));
         try (BucketRelay bucket = new BucketRelay(server.endpoint.getPort())) {
-            start(3);
+            start(3, "0");
             Map<String, Object> lake = createLake(bucket);
 
             changeThroughCrashes(bucket);
@@ -102,7 +103,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
     /** Promise 12: An archive has each event exactly once, and the name of a file always means the same bytes. */
     @Test
     void shouldBranchAfterARestoreAndRefuseWhatAGapHides() throws Exception {
-        start(1);
+        start(1, "30d");
         items.change(2);
         awaitArchived("plain");
         penstock("backup", "create", target());
@@ -140,17 +141,31 @@ class ArchiveClusterIT extends OnBackedUpCluster {
         assertSameBytesAsTheLiveStream();
         assertThat(refused("archive", "sql", plain(), "--history", history, "--table", "items", "--as-of", inGap))
                 .contains("changes were lost in the gap");
+        assertThat(Instant.parse(
+                        client().sinks().tables("plain").at("/tables/0/from").asText()))
+                .isAfter(TimeText.withZone(inGap).orElseThrow());
         assertThat(penstock("archive", "sql", plain(), "--history", history, "--table", "items", "--as-of", "latest"))
                 .contains("read_csv");
         assertRefusals();
     }
 
-    private void start(int nodes) throws Exception {
+    private void start(int nodes, String backfillEvery) throws Exception {
         postgres = TestPostgres.started();
         cluster = InProcessCluster.own(nodes, postgres, items);
         cluster.awaitReady();
         items.createSecondSlot();
-        penstock("sinks", "add", "archive", "plain", "--target", plain(), "--file-age", "1s", "--exclusive-backfill");
+        penstock(
+                "sinks",
+                "add",
+                "archive",
+                "plain",
+                "--target",
+                plain(),
+                "--file-age",
+                "1s",
+                "--exclusive-backfill",
+                "--backfill-every",
+                backfillEvery);
     }
 
     private Map<String, Object> createLake(BucketRelay bucket) {
@@ -358,7 +373,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
                 .until(() -> client().sources().backfills("main").stream()
                                 .filter(one -> one.state().equals("done"))
                                 .count()
-                        == done);
+                        >= done);
     }
 
     private void awaitArchived(String sink) {

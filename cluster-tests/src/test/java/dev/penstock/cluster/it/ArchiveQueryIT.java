@@ -321,7 +321,9 @@ class ArchiveQueryIT {
     private void startArchive() throws Exception {
         cluster.addSource();
         GroupSpec sink = cluster.group(LAKE).from(StartAt.earliest());
-        cluster.client().sinks().create(sink, "archive", Map.of("target", target.toString(), "file_age", "1s"));
+        cluster.client()
+                .sinks()
+                .create(sink, "archive", Map.of("target", target.toString(), "file_age", "1s", "backfill_every", "0"));
     }
 
     private Archive finishArchive() throws Exception {

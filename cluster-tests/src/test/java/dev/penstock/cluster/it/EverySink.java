@@ -85,8 +85,8 @@ final class EverySink implements AutoCloseable {
             case "archive" -> {
                 Path directory = Files.createTempDirectory("penstock-archive-");
                 destinations.add(() -> FileTrees.delete(directory));
-                yield List.of(
-                        new SinkDestination.Sink(type, type, Map.of("target", directory.toString(), "file_age", "1s")));
+                yield List.of(new SinkDestination.Sink(
+                        type, type, Map.of("target", directory.toString(), "file_age", "1s", "backfill_every", "0")));
             }
             case "webhook" ->
                 List.of(new SinkDestination.Sink(

@@ -73,6 +73,7 @@ public enum Feature {
     KEPT_OVERLAP(11, "A `PutKey` with the stored secret changes only the scopes, and keeps the previous secret."),
     OPEN_ATTEMPTS(11, "Receive attempts that are stored only until their client uses a receipt (`36`)."),
     WEBHOOK_TAKEOVER(11, "A new leader releases the leases of webhooks, because a former one begins no more requests."),
+    ARCHIVE_ANSWERS(11, "The setting `backfill_every` of archives, and the record of what they can answer (`31`)."),
     SKIPPED_LATE_ROWS(11, "The setting `late_rows` of timers."),
     STRICT_SINKS(
             11, "The mark of a sink that holds at an event which its queue or topic cannot follow (its field 51)."),

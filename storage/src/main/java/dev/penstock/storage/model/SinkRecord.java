@@ -12,7 +12,9 @@ public record SinkRecord(long revision, byte[] value) {
         WRITTEN(1),
         TABLES(2),
         VERIFICATIONS(3),
-        ARCHIVE(4);
+        ARCHIVE(4),
+        /** Only from {@link Feature#ARCHIVE_ANSWERS} on. */
+        ANSWERS(5);
 
         private final int code;
 

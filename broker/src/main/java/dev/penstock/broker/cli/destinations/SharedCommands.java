@@ -73,6 +73,8 @@ final class SharedCommands {
             table.print(session.out());
             if (shown.json().has("copy")) {
                 SinkTables.copied(session, shown, sinks().verification(name).json());
+            } else if (shown.type().equals("archive")) {
+                ArchiveTables.show(session, name);
             }
         }
 

@@ -63,6 +63,10 @@ public final class FillService implements AutoCloseable {
         task.start();
     }
 
+    public FillPorts ports() {
+        return ports;
+    }
+
     public FillTask task() {
         return task;
     }

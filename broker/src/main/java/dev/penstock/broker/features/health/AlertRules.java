@@ -4,6 +4,7 @@ import dev.penstock.base.alerts.AlertList;
 import dev.penstock.base.alerts.ClusterView;
 import dev.penstock.base.alerts.Finding;
 import dev.penstock.base.alerts.StateSurvey;
+import dev.penstock.broker.features.archives.answers.AnswerRules;
 import dev.penstock.broker.features.backups.BackupRules;
 import dev.penstock.broker.features.deadletters.DeadLetterRules;
 import dev.penstock.broker.features.destinations.SinkRules;
@@ -36,7 +37,12 @@ public final class AlertRules {
         findings.addAll(UnclaimedRules.evaluate(state));
         findings.addAll(DocumentRules.evaluate(view, state));
         findings.addAll(TimerRules.evaluate(state));
-        Stream.of(GroupRules.all(view), DeadLetterRules.all(), SinkRules.all(), VerificationRules.all())
+        Stream.of(
+                        GroupRules.all(view),
+                        DeadLetterRules.all(),
+                        SinkRules.all(),
+                        VerificationRules.all(),
+                        AnswerRules.all())
                 .flatMap(List::stream)
                 .flatMap(rule -> rule.evaluate(view, state.groups()))
                 .forEach(findings::add);

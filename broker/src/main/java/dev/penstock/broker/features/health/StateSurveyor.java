@@ -13,6 +13,8 @@ import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.GroupActivity;
 import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.settings.GroupEnd;
+import dev.penstock.broker.features.archives.answers.AnswerRules;
+import dev.penstock.broker.features.archives.answers.Answers;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.groups.AcceptedLoss;
@@ -152,7 +154,9 @@ public final class StateSurveyor {
                                 stream.name(), table, wait.cause(), 0, Optional.of(wait.kind()))));
             }
             newest.forEach((table, one) -> {
-                if (one.phase() == BackfillState.Phase.FAILED && !CopyRecords.answersFor(view, one)) {
+                if (one.phase() == BackfillState.Phase.FAILED
+                        && !CopyRecords.answersFor(view, one)
+                        && !Answers.answersFor(view, one)) {
                     failed.add(new StateSurvey.FailedBackfill(
                             stream.name(),
                             table,
@@ -256,7 +260,8 @@ public final class StateSurveyor {
                     status.hangs(),
                     gap,
                     stale,
-                    VerificationRules.survey(view, sink));
+                    VerificationRules.survey(view, sink),
+                    Optional.empty());
         }
         Failure failure = status.fault().isEmpty() ? status.failure() : status.fault();
         return new StateSurvey.Sink(
@@ -268,6 +273,7 @@ public final class StateSurveyor {
                 status.hangs(),
                 gap,
                 stale,
-                VerificationRules.survey(view, sink));
+                VerificationRules.survey(view, sink),
+                AnswerRules.survey(view, group, wallClock.millis()));
     }
 }

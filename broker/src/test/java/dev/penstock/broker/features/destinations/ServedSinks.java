@@ -11,6 +11,7 @@ import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.broker.features.archives.FillPorts;
 import dev.penstock.broker.features.archives.FillService;
+import dev.penstock.broker.features.archives.api.ArchiveTableApi;
 import dev.penstock.broker.features.archives.api.FillApi;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.waits.GroupWaits;
@@ -158,6 +159,7 @@ public final class ServedSinks {
         routes.addAll(new VerificationApi(new Verifier(new Verifications(groups, compared), log), readers).routes());
         FillPorts fills = new FillPorts(
                 log, log, service.destinations(), counters.responseMemory().turn(), Scratch.ofThisMachine());
+        routes.addAll(new ArchiveTableApi(log, Clock.systemUTC(), readers).routes());
         routes.addAll(new FillApi(new FillService(fills), readers).routes());
         return routes;
     }

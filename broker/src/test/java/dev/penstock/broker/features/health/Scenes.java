@@ -194,7 +194,8 @@ public final class Scenes {
                                 false,
                                 OptionalLong.empty(),
                                 Failure.NONE,
-                                StateSurvey.Verified.NOTHING)));
+                                StateSurvey.Verified.NOTHING,
+                                Optional.empty())));
             case WEBHOOK_FAILING ->
                 group(
                         0,
@@ -210,7 +211,8 @@ public final class Scenes {
                                 false,
                                 OptionalLong.empty(),
                                 Failure.NONE,
-                                StateSurvey.Verified.NOTHING)));
+                                StateSurvey.Verified.NOTHING,
+                                Optional.empty())));
             case SINK_DISABLED -> sink("the password is wrong", "", false, OptionalLong.empty());
             case SINK_FAILING -> sink("", "it is down", false, OptionalLong.empty());
             case SINK_HELD ->
@@ -223,7 +225,8 @@ public final class Scenes {
                         false,
                         OptionalLong.empty(),
                         Failure.NONE,
-                        StateSurvey.Verified.NOTHING));
+                        StateSurvey.Verified.NOTHING,
+                        Optional.empty()));
             case SINK_HANGING -> sink("", "it did not respond in time", true, OptionalLong.empty());
             case SINK_STALE ->
                 sink(new StateSurvey.Sink(
@@ -235,7 +238,8 @@ public final class Scenes {
                         false,
                         OptionalLong.empty(),
                         Failure.of("the table has no key"),
-                        StateSurvey.Verified.NOTHING));
+                        StateSurvey.Verified.NOTHING,
+                        Optional.empty()));
             case SINK_DIFFERS ->
                 sink(new StateSurvey.Sink(
                         GroupDelivery.SINK,
@@ -246,7 +250,8 @@ public final class Scenes {
                         false,
                         OptionalLong.empty(),
                         Failure.NONE,
-                        new StateSurvey.Verified(2, Failure.NONE)));
+                        new StateSurvey.Verified(2, Failure.NONE),
+                        Optional.empty()));
             case SINK_UNVERIFIED ->
                 sink(new StateSurvey.Sink(
                         GroupDelivery.SINK,
@@ -257,7 +262,24 @@ public final class Scenes {
                         false,
                         OptionalLong.empty(),
                         Failure.NONE,
-                        new StateSurvey.Verified(0, Failure.of("the table has no key"))));
+                        new StateSurvey.Verified(0, Failure.of("the table has no key")),
+                        Optional.empty()));
+            case ARCHIVE_UNANSWERED ->
+                sink(new StateSurvey.Sink(
+                        GroupDelivery.SINK,
+                        Failure.NONE,
+                        Failure.NONE,
+                        Optional.empty(),
+                        0,
+                        false,
+                        OptionalLong.empty(),
+                        Failure.NONE,
+                        StateSurvey.Verified.NOTHING,
+                        Optional.of(new StateSurvey.Unanswered(
+                                List.of("public.log", "public.audit"),
+                                Failure.of("it has no key"),
+                                false,
+                                "unanswered_tables"))));
             case SINK_GAP -> sink("", "", false, OptionalLong.of(NOW_MILLIS));
         };
     }
@@ -425,7 +447,8 @@ public final class Scenes {
                 hangs,
                 gap,
                 Failure.NONE,
-                StateSurvey.Verified.NOTHING));
+                StateSurvey.Verified.NOTHING,
+                Optional.empty()));
     }
 
     private static Scene sink(StateSurvey.Sink state) {

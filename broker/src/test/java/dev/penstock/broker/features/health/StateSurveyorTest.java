@@ -258,7 +258,8 @@ class StateSurveyorTest {
                         false,
                         OptionalLong.of(7),
                         Failure.NONE,
-                        StateSurvey.Verified.NOTHING));
+                        StateSurvey.Verified.NOTHING,
+                        Optional.empty()));
     }
 
     @Test

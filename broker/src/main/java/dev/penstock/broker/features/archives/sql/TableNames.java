@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * Says which tables a name means after some versions. The source can learn that a table has taken a name before it learns that another one has
  * given that up, so the newest version counts. Offsets are stored ones. Immutable.
  */
-final class TableNames {
+public final class TableNames {
 
     private static final Comparator<TableVersion> BY_CLAIM = Comparator.comparing(TableVersion::isPublished)
             .thenComparing(version -> !version.isDropped())
@@ -34,7 +34,7 @@ final class TableNames {
     private final Map<TableName, List<Stored>> claims = new HashMap<>();
 
     /** @param versions by rising number */
-    TableNames(Collection<Stored> versions, Predicate<Stored> isInEffect) {
+    public TableNames(Collection<Stored> versions, Predicate<Stored> isInEffect) {
         all = versions.stream()
                 .filter(stored -> !stored.version().isPreview())
                 .filter(isInEffect)
@@ -165,7 +165,7 @@ final class TableNames {
     }
 
     /** Returns the id of the table that alone had a name while a backfill of that name ran. A backfill knows no more of its table. */
-    Optional<Integer> readBy(TableName name, long first, long end) {
+    public Optional<Integer> readBy(TableName name, long first, long end) {
         Optional<Integer> reader = Optional.empty();
         for (Stored claim : claimsOf(name)) {
             int tableId = claim.version().tableId();

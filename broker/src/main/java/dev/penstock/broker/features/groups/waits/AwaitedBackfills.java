@@ -5,6 +5,7 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.EventShape;
+import dev.penstock.sinks.types.archive.ArchiveBackfills;
 import dev.penstock.sinks.types.settings.MigrationField;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
@@ -56,6 +57,8 @@ final class AwaitedBackfills {
         if (!isCopy && RemovalField.of(group.config()).refillAfter().isPresent()) {
             return Optional.of("the backfills for its new filter have not started yet");
         }
+        // So does an archive that takes its own, because the table of a failed one may be gone.
+        boolean answersForFailures = isCopy || ArchiveBackfills.everyMillis(group.config()) > 0;
         GroupFilter today = filter.today(view.tables(group.streamId()));
         List<BackfillState> wanted = view.backfills(group.streamId()).stream()
                 .filter(one -> !one.isExclusive() || one.groupId() == group.id())
@@ -67,7 +70,7 @@ final class AwaitedBackfills {
         wanted.forEach(one -> newest.put(table(one), one));
         for (BackfillState one : newest.values()) {
             if (!ignoresFailures
-                    && !isCopy
+                    && !answersForFailures
                     && one.phase() == BackfillState.Phase.FAILED
                     && one.changedWallMillis() >= group.createdWallMillis()) {
                 throw new Refused(

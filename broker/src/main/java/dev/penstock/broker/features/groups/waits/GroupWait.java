@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups.waits;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
@@ -188,6 +189,9 @@ final class GroupWait {
     }
 
     private Optional<String> awaitCopy(MachineView view, GroupState group) {
+        if (!ignoresFailures && ConsumerKind.ofConfig(group.config()) == ConsumerKind.ARCHIVE) {
+            return copies.awaited(view, group);
+        }
         if (ignoresFailures || MigrationField.of(group.config()).isEmpty()) {
             return Optional.empty();
         }

@@ -33,7 +33,7 @@ public final class GroupWaits implements AutoCloseable {
 
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Says what a sink's copy still lacks when its events are written, or throws {@link Refused} if that needs an operator. */
+    /** Says what a copy or an archive still lacks when its events are written, or throws {@link Refused} if that needs an operator. */
     @FunctionalInterface
     public interface Copies {
         Optional<String> awaited(MachineView view, GroupState group);

@@ -4,6 +4,7 @@ import dev.penstock.base.config.Sizes;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.settings.SinkSettings;
@@ -72,7 +73,7 @@ public final class ArchiveSinkType implements SinkType {
 
     @Override
     public List<Setting<?>> settings() {
-        return Setting.joined(ArchiveAccess.SETTINGS, List.of(FILE_SIZE, FILE_AGE));
+        return Setting.joined(ArchiveAccess.SETTINGS, List.of(FILE_SIZE, FILE_AGE, ArchiveBackfills.EVERY));
     }
 
     @Override
@@ -82,7 +83,7 @@ public final class ArchiveSinkType implements SinkType {
 
     @Override
     public List<Setting<?>> groupSettings() {
-        return Setting.joined(List.of(RETENTION), SinkType.super.groupSettings());
+        return Setting.joined(List.of(RETENTION), SinkType.super.groupSettings(), List.of(AcceptedRisks.SETTING));
     }
 
     @Override

@@ -42,7 +42,7 @@ public record SinkFields(
     private static final int GUARDED = 28;
     private static final int STRICTNESS = 51;
 
-    /** Makes a sink hold at an event that its queue or topic cannot follow. */
+    /** Makes a sink hold at an event that its queue or topic cannot follow, and an archive take backfills by default. */
     public static final TaggedFields STRICT = TaggedFields.NONE.with(STRICTNESS, new byte[] {1});
 
     /** Makes a sink stop at a target that another cluster has written. */
