@@ -11,6 +11,7 @@ import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableColumn.OldRows;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -72,6 +73,24 @@ class MigrationCasesIT extends PostgresTestBase {
         assertThat(latest("t").leftOutOfOrder()).containsExactly("name", "n");
         assertThat(latest("arrays").leftOutOfOrder()).containsExactly("b", "c");
         assertThat(latest("plain").leftOutOfOrder()).isEmpty();
+    }
+
+    @Test
+    void shouldStoreTraitsOnceTheClusterCanAndTellThatANewPartitionIsEmpty() throws SQLException {
+        source.log.featureLevel = Feature.TABLE_TRAITS.level() - 1;
+        source.sql("create table whole (id int primary key) partition by list (id)");
+        begin("create table one partition of whole for values in (1)");
+        assertThat(latest("one").origin().terms().traits()).isEmpty();
+
+        source.log.featureLevel = Feature.TABLE_TRAITS.level();
+        awaitCatalog(() -> latest("one").has(TableTrait.WHOLE_ROOT));
+        source.sql("create table two partition of whole for values in (2)");
+        awaitCatalog(() -> source.log.tables().latest().size() == 2);
+
+        assertThat(latest("one").origin().terms().traits()).containsExactly(TableTrait.WHOLE_ROOT);
+        assertThat(latest("two").origin().terms().traits())
+                .containsExactly(TableTrait.WHOLE_ROOT, TableTrait.BEGINS_EMPTY);
+        assertThat(source.log.allEvents()).isEmpty();
     }
 
     @Test
