@@ -51,6 +51,8 @@ tags:
   description: "Everything that a cluster is set up with, as one document."
 - name: sinks
   description: Groups whose messages the leader writes to another system.
+- name: replays
+  description: "A group gets a range of events again, beside its live messages."
 - name: sequin
   description: "The pull API of Sequin, for its unchanged clients. Unknown members are ignored. Numbers may be strings."
 paths:
@@ -6575,6 +6577,142 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/groups/{group}/replays:
+    post:
+      operationId: replayRange
+      tags:
+      - replays
+      summary: Give a group or a webhook a range of events again.
+      description: It does not move.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: group
+        in: path
+        schema:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+        required: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewReplay"
+      responses:
+        "202":
+          description: "The replay has begun, or the same one is running."
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Replay"
+        "200":
+          description: The result of a dry run.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Replay"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.FILL_REFUSED.REPLAY_REFUSED.ROWS_CHANGED.MASTER_KEY"
+        "410":
+          $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+    get:
+      operationId: listReplays
+      tags:
+      - replays
+      summary: "List the last replays of a group, with their progress."
+      security:
+      - bearer:
+        - view
+      - bearer:
+        - consume
+      parameters:
+      - name: group
+        in: path
+        schema:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+        required: true
+      responses:
+        "200":
+          description: "The replays, the newest first."
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Replays"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/groups/{group}/replays/{replay}:
+    delete:
+      operationId: cancelReplay
+      tags:
+      - replays
+      summary: Cancel a replay.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: group
+        in: path
+        schema:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+        required: true
+      - name: replay
+        in: path
+        description: The `id` of the replay.
+        schema:
+          type: integer
+          format: int64
+        required: true
+      responses:
+        "200":
+          description: The replay. One that had ended stays as it was.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Replay"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND.UNKNOWN_GROUP"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /api/http_pull_consumers/{group}/receive:
     post:
       operationId: sequinConsumerReceive
@@ -7346,6 +7484,12 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT.FILL_REFUSED.MASTER_KEY:
       description: The state of the source does not allow this (`SOURCE_CONFLICT`). A stream cannot be filled with this range of the archive (`FILL_REFUSED`). The master key is missing or not the same on all nodes (`MASTER_KEY`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.GROUP_CHANGED.FILL_REFUSED.REPLAY_REFUSED.ROWS_CHANGED.MASTER_KEY:
+      description: The group was changed meanwhile (`GROUP_CHANGED`). A stream cannot be filled with this range of the archive (`FILL_REFUSED`). Another replay of the group prevents this (`REPLAY_REFUSED`). Rows of the range have changed since (`ROWS_CHANGED`). The master key is missing or not the same on all nodes (`MASTER_KEY`).
       content:
         application/problem+json:
           schema:
@@ -8655,6 +8799,9 @@ components:
         died_at:
           type: string
           format: date-time
+        replay:
+          type: boolean
+          description: "True if a replay has sent the message, and otherwise not present."
         last_error:
           type: string
           description: "The last `error` of a nack, or the last failure at a destination."
@@ -10363,6 +10510,9 @@ components:
         last_delivered_at:
           type: string
           format: date-time
+        replay:
+          type: boolean
+          description: "True if a replay has sent the message, and otherwise not present."
         redriven_from:
           type: string
           pattern: "^[0-9]{16,19}$"
@@ -10624,6 +10774,9 @@ components:
         first_delivered_at:
           type: string
           format: date-time
+        replay:
+          type: boolean
+          description: "True if a replay has sent the message, and otherwise not present."
         filter_error:
           type: string
           description: Never present. An event on which the filter fails becomes a dead letter.
@@ -12239,6 +12392,31 @@ components:
         type:
         - endpoint
       description: "Adds each change to a stream of Redis, or keeps a cache of rows there."
+    NewReplay:
+      type: object
+      properties:
+        start:
+          $ref: "#/components/schemas/Start"
+          description: The first event.
+        until:
+          $ref: "#/components/schemas/Start"
+          description: The range has only the events before this position. The default is `latest`.
+        archive:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+          description: The name of an archive sink. By default the stream's archive serves what the log has lost.
+        changed_rows:
+          type: string
+          enum:
+          - range_only
+          - to_present
+          description: "It is required if rows of the range have changed since. `range_only` repeats the range and nothing else, and `to_present` also the later changes of these rows."
+        dry_run:
+          type: boolean
+          description: "Counts the events and the changed rows, and changes nothing. The default is `false`."
+      required:
+      - start
+      additionalProperties: false
     NewSink:
       oneOf:
       - $ref: "#/components/schemas/NewKafkaSink"
@@ -13692,6 +13870,68 @@ components:
           type: string
           description: "The host and HTTP port of the new node, if they are not those of the member."
       additionalProperties: false
+    Replay:
+      type: object
+      properties:
+        id:
+          type: integer
+          format: int64
+          description: A dry run has none.
+        state:
+          type: string
+          enum:
+          - planned
+          - filling
+          - running
+          - done
+          - cancelled
+          - failed
+          description: "A dry run is `planned`. A replay is `filling` while its events are read from an archive, or counted."
+        start:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The first offset.
+        until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The offset after the range.
+        events:
+          type: integer
+          format: int64
+          description: The number of events in the range that the group's filter selects.
+        changed_rows:
+          type: integer
+          format: int64
+          description: The number of rows of the range that had a later change when the replay began.
+        to_present:
+          type: boolean
+          description: "Whether it also repeats these later changes, so that `sent` can exceed `events`."
+        sent:
+          type: integer
+          format: int64
+          description: The number of messages that the group has got.
+        settled:
+          type: integer
+          format: int64
+          description: Those of them that are acknowledged or dead letters.
+        started_at:
+          type: string
+          format: date-time
+        failure:
+          type:
+          - string
+          - "null"
+          description: "Why it has failed, or why it gets no further with the archive."
+      required:
+      - state
+      - start
+      - until
+      - events
+      - changed_rows
+      - to_present
+      - sent
+      - settled
+      - failure
     ReplayEnd:
       type: object
       properties:
@@ -13701,6 +13941,15 @@ components:
           description: The first offset that is not before the position.
       required:
       - offset
+    Replays:
+      type: object
+      properties:
+        replays:
+          type: array
+          items:
+            $ref: "#/components/schemas/Replay"
+      required:
+      - replays
     ResourceChange:
       type: object
       properties:
@@ -14178,6 +14427,9 @@ components:
         delivery_count:
           type: integer
           format: int32
+        replay:
+          type: boolean
+          description: "True if a replay has sent the message, and otherwise not present."
         filter_error:
           type: string
           description: "It is never present, because an event on which the filter fails becomes a dead letter."
@@ -16318,6 +16570,9 @@ components:
         last_delivered_at:
           type: string
           format: date-time
+        replay:
+          type: boolean
+          description: "True if a replay has sent the message, and otherwise not present."
         redriven_from:
           type: string
           pattern: "^[0-9]{16,19}$"
@@ -16354,7 +16609,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Unsettled"
-          description: "Sorted by offset, with redriven messages last."
+          description: "Sorted by offset, with redriven and replayed messages last."
         next:
           type:
           - string

@@ -60,6 +60,8 @@ class Message:
     """Why the group's filter has failed on the event, which is then delivered."""
     signal: threading.Event = field(default_factory=threading.Event, repr=False, compare=False)
     """Is set if the lease is lost, or if the handler outlasts its timeout or a stop. The handler should then end."""
+    replay: bool = False
+    """Whether a replay has sent it. Its event is the same as the first time."""
 
 
 def message_of(leased: dict[str, Any]) -> Message:
@@ -70,4 +72,5 @@ def message_of(leased: dict[str, Any]) -> Message:
         # Python 3.10 does not read the Z.
         datetime.fromisoformat(leased["first_delivered_at"].replace("Z", "+00:00")),
         leased.get("filter_error"),
+        replay=leased.get("replay", False),
     )

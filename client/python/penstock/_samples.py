@@ -19,6 +19,7 @@ def message_for(
     key: Mapping[str, object] | None = None,
     context: Mapping[str, object] | None = None,
     delivery_count: int = 1,
+    replay: bool = False,
 ) -> Message:
     """Makes a message without a server. Values become what an event has, so a `Decimal` or a `datetime` is a `str`.
 
@@ -53,7 +54,8 @@ def message_for(
             **({} if context is None else {"context": context}),
         },
     }
-    return Message(Event(parse(json.dumps(event, default=_as_in_event).encode())), "test", delivery_count, now)
+    parsed = Event(parse(json.dumps(event, default=_as_in_event).encode()))
+    return Message(parsed, "test", delivery_count, now, replay=replay)
 
 
 def _as_in_event(value: object) -> object:

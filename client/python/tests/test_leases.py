@@ -25,6 +25,14 @@ class LeasesTest(unittest.TestCase):
             self.leases.reported(report, leases, [is_ok] * len(leases), now)
         return {report: "".join(lease.message.receipt for lease in leases) for report, leases in reports.items()}
 
+    def test_should_say_which_message_is_a_replay(self) -> None:
+        self.given(2)
+        live = {"receipt": "a", "event": {}, "delivery_count": 1, "first_delivered_at": "2026-11-21T10:00:00Z"}
+
+        self.receive("", messages=[live, {**live, "receipt": "b", "replay": True}])
+
+        self.assertEqual([self.begin().message.replay for _ in range(2)], [False, True])
+
     def test_should_end_a_lane_at_its_failure(self) -> None:
         self.given(2, ordering="key")
         self.receive("abcd", delivery=3, lanes=[0, 0, 0, 3])

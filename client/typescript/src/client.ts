@@ -53,6 +53,8 @@ export interface DeadLetter<E = ChangeEvent> {
     first_delivered_at: string;
     last_delivered_at: string;
     died_at: string;
+    /** True if a replay has sent it. */
+    replay?: boolean;
     /** The last error that a consumer has reported. */
     last_error?: string;
     event: E;

@@ -80,6 +80,7 @@ export interface Leased<E = ChangeEvent> {
     receipt: string;
     delivery_count: number;
     first_delivered_at: string;
+    replay?: boolean;
     filter_error?: string;
     event: E;
 }

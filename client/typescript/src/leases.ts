@@ -38,6 +38,8 @@ export interface Message<E = ChangeEvent> {
     /** 1 at the first delivery. */
     readonly deliveryCount: number;
     readonly firstDeliveredAt: Date;
+    /** Whether a replay has sent it. Its event is the same as the first time. */
+    readonly replay: boolean;
     /** Aborted if the lease is lost, so that another consumer can have the message, and if the handler outlasts its timeout or a stop. */
     readonly signal: AbortSignal;
 }
@@ -191,6 +193,7 @@ export class Leases<E> {
             receipt: leased.receipt,
             deliveryCount: leased.delivery_count,
             firstDeliveredAt: new Date(leased.first_delivered_at),
+            replay: leased.replay ?? false,
             // Node.js makes a signal when it is first read, which is costly, and few handlers read it.
             get signal() { return controller.signal; },
         };

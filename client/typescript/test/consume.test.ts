@@ -28,6 +28,7 @@ async function group(context: TestContext, numbers: number[], visibility = '30s'
                 receipt: `r${number}`,
                 delivery_count: number,
                 first_delivered_at: '2026-11-21T10:00:01.5Z',
+                ...(number === 3 && {replay: true}),
                 event: {id: `e${number}`, offset: String(number), action: 'insert', record: {}},
             }));
             if (messages.length > 0) {
@@ -55,10 +56,10 @@ test('acknowledges what succeeds, and releases what fails for longer each time',
         if (event.id !== 'e2') {
             throw new Error(`no ${event.id}`);
         }
-    }, {signal: stop.signal, onError: (error, {event}) => failed.push(String(error), event.id)});
+    }, {signal: stop.signal, onError: (error, {event, replay}) => failed.push(String(error), event.id, replay)});
 
     assert.deepEqual(log.sort(), ['ack r2', 'nack r1 1000ms', 'nack r3 4000ms']);
-    assert.deepEqual(failed, ['Error: no e1', 'e1', 'Error: no e3', 'e3']);
+    assert.deepEqual(failed, ['Error: no e1', 'e1', false, 'Error: no e3', 'e3', true]);
 });
 
 test('acknowledges only what has succeeded inside its wrapper', async (context) => {

@@ -11,6 +11,7 @@ export interface MessageOptions {
     key?: Row;
     context?: Row;
     deliveryCount?: number;
+    replay?: boolean;
 }
 
 /**
@@ -20,7 +21,7 @@ export interface MessageOptions {
  * @typeParam E the type of the handler's events. Nothing checks the row against it.
  */
 export function messageFor<E = ChangeEvent>(table: string, row: object, options: MessageOptions = {}): Message<E> {
-    const {action = 'insert', changes = {}, key = 'id' in row ? {id: row.id} : null, context, deliveryCount = 1} = options;
+    const {action = 'insert', changes = {}, key = 'id' in row ? {id: row.id} : null, context, deliveryCount = 1, replay = false} = options;
     const [, schema, name] = /^([^.]+)\.(.+)$/.exec(table.replaceAll('"', '')) ?? [];
     if (name === undefined) {
         throw new TypeError(`expected a table as schema.table, such as public.orders, but got '${table}'`);
@@ -30,7 +31,8 @@ export function messageFor<E = ChangeEvent>(table: string, row: object, options:
     const metadata = {stream: 'main', database: 'test', schema, table: name, key, ...commit, context};
     const id = randomBytes(13).toString('hex').toUpperCase();
     const json = JSON.stringify({id, offset: '0'.repeat(16), action, record: row, changes, unchanged: [], metadata}, asInEvent);
-    return {event: JSON.parse(json) as E, receipt: 'test', deliveryCount, firstDeliveredAt: now, signal: new AbortController().signal};
+    const {signal} = new AbortController();
+    return {event: JSON.parse(json) as E, receipt: 'test', deliveryCount, firstDeliveredAt: now, replay, signal};
 }
 
 function asInEvent(this: Row, name: string, json: unknown): unknown {

@@ -98,8 +98,8 @@ export async function drain<E = ChangeEvent>(group: string, handler: Handler<E>,
         if (leased === undefined) {
             return handled;
         }
-        const {event, receipt, delivery_count: deliveryCount, first_delivered_at: first} = leased;
-        const message = {event, receipt, deliveryCount, firstDeliveredAt: new Date(first), signal: new AbortController().signal};
+        const {event, receipt, delivery_count: deliveryCount, first_delivered_at: first, replay = false} = leased;
+        const message = {event, receipt, deliveryCount, firstDeliveredAt: new Date(first), replay, signal: new AbortController().signal};
         try {
             await work(event, message);
         } catch (error) {

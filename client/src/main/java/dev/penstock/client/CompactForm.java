@@ -33,8 +33,13 @@ final class CompactForm extends JsonDeserializer<List<Message>> {
             do {
                 event = event.next((JsonNode) tree.deserialize(parser, context));
                 place++;
-                messages.add(
-                        new Message(run + place, first.deliveryCount(), first.firstDeliveredAt(), null, event.event()));
+                messages.add(new Message(
+                        run + place,
+                        first.deliveryCount(),
+                        first.firstDeliveredAt(),
+                        null,
+                        event.event(),
+                        first.replay()));
             } while (parser.nextToken() == JsonToken.START_ARRAY);
         }
         return messages;

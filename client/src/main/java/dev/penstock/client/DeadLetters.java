@@ -68,6 +68,11 @@ public final class DeadLetters {
             return json.path("delivery_count").asInt();
         }
 
+        /** Whether a replay has sent it. */
+        public boolean replay() {
+            return json.path("replay").asBoolean();
+        }
+
         /** ISO 8601. */
         public String diedAt() {
             return json.path("died_at").asText();

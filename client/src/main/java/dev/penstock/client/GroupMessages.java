@@ -50,6 +50,11 @@ public record GroupMessages(@JsonValue ObjectNode json) {
             return json.path("delivery_count").asInt();
         }
 
+        /** Whether a replay has sent it. */
+        public boolean replay() {
+            return json.path("replay").asBoolean();
+        }
+
         /** ISO 8601. */
         public String firstDeliveredAt() {
             return json.path("first_delivered_at").asText();

@@ -231,6 +231,11 @@ public final class PenstockClient {
         return seek.run(requests, group, dryRun);
     }
 
+    /** Replays of a group or a webhook, which repeat a range and do not move it. */
+    public Replays replays(String group) {
+        return new Replays(requests, group);
+    }
+
     /** Sources of the cluster, and their backfills. */
     public Sources sources() {
         return new Sources(requests);

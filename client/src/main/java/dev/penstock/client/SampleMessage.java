@@ -27,6 +27,7 @@ public final class SampleMessage {
     private final ObjectNode event = Json.object(Map.of());
     private final ObjectNode metadata;
     private int deliveryCount = 1;
+    private boolean replay;
 
     private SampleMessage(String schema, String table, Map<String, ?> row) {
         String id = UUID.randomUUID().toString().replace("-", "").substring(0, ID_LENGTH);
@@ -91,10 +92,16 @@ public final class SampleMessage {
         return this;
     }
 
+    public SampleMessage asReplay() {
+        replay = true;
+        return this;
+    }
+
     public Message build() {
         try {
             // Parsing gives the numbers the types that they have in a received event.
-            return new Message("test", deliveryCount, Instant.now(), null, Event.of(Json.tree(Json.write(event))));
+            return new Message(
+                    "test", deliveryCount, Instant.now(), null, Event.of(Json.tree(Json.write(event))), replay);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

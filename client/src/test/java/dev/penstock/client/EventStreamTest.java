@@ -75,7 +75,7 @@ class EventStreamTest {
             for (String body : bodies) {
                 Event event = events.next();
                 assertThat(event.body()).hasToString(body);
-                assertThat(new Message("r", 1, Instant.EPOCH, null, event).toJson())
+                assertThat(new Message("r", 1, Instant.EPOCH, null, event, false).toJson())
                         .endsWith("\"event\":" + body + "}");
             }
         }

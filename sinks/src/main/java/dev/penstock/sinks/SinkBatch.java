@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param generation rises with each seek of the group, after which offsets that were accepted are wanted again
  * @param deliveries how often the first event has been delivered, including this time
  * @param lowWatermark no offset below it comes again in this generation, except that of a redriven dead letter
+ * @param isReplay whether a replay has sent these events. A batch never has both such events and others, and only a webhook gets any
  */
 public record SinkBatch(
         List<SinkEvent> events,
@@ -19,7 +20,8 @@ public record SinkBatch(
         BatchMemory memory,
         SourceTables tables,
         Sequence sequence,
-        SendPermit permit) {
+        SendPermit permit,
+        boolean isReplay) {
 
     /**
      * Says where the events come from. Both texts are opaque, and have at most 200 characters.
@@ -47,7 +49,7 @@ public record SinkBatch(
             BatchMemory memory,
             SourceTables tables,
             Sequence sequence) {
-        this(events, generation, deliveries, origin, lowWatermark, memory, tables, sequence, SendPermit.ALWAYS);
+        this(events, generation, deliveries, origin, lowWatermark, memory, tables, sequence, SendPermit.ALWAYS, false);
     }
 
     /** Makes a batch in which each event is a transaction of its own. */
@@ -92,15 +94,23 @@ public record SinkBatch(
     }
 
     public SinkBatch with(SourceTables other) {
-        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, other, sequence, permit);
+        return new SinkBatch(
+                events, generation, deliveries, origin, lowWatermark, memory, other, sequence, permit, isReplay);
     }
 
     public SinkBatch with(Sequence other) {
-        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, tables, other, permit);
+        return new SinkBatch(
+                events, generation, deliveries, origin, lowWatermark, memory, tables, other, permit, isReplay);
     }
 
     public SinkBatch with(SendPermit other) {
-        return new SinkBatch(events, generation, deliveries, origin, lowWatermark, memory, tables, sequence, other);
+        return new SinkBatch(
+                events, generation, deliveries, origin, lowWatermark, memory, tables, sequence, other, isReplay);
+    }
+
+    public SinkBatch asReplay() {
+        return new SinkBatch(
+                events, generation, deliveries, origin, lowWatermark, memory, tables, sequence, permit, true);
     }
 
     /** Returns false if the transaction of the last event goes on in the next batch. */

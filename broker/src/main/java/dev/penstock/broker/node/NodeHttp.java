@@ -6,6 +6,7 @@ import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.features.archives.api.ArchiveTableApi;
 import dev.penstock.broker.features.archives.api.FillApi;
+import dev.penstock.broker.features.archives.api.ReplayApi;
 import dev.penstock.broker.features.backups.api.BackupRoutes;
 import dev.penstock.broker.features.console.ConsoleRoutes;
 import dev.penstock.broker.features.destinations.api.SinkApi;
@@ -247,6 +248,7 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(new SinkRoutes(sinks).routes());
         routes.addAll(new ArchiveTableApi(services.ports, Clock.systemUTC(), readers).routes());
         routes.addAll(new FillApi(services.fills, readers).routes());
+        routes.addAll(new ReplayApi(services.replays, readers).routes());
         routes.addAll(new VerificationApi(services.verifier, readers).routes());
         routes.addAll(resourceSections(config, services, stream).routes(services.audit));
         SqsDefaults sqs = new SqsDefaults(

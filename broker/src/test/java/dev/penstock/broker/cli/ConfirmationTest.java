@@ -30,7 +30,7 @@ class ConfirmationTest extends OnFakeApi {
                         "groups rm g", true, "a backlog of 12 and 1 dead letter", "removed g with its position"),
                 new Destruction("streams rm crm", true, "9 events (2.0 KiB)", "removed crm with 9 events"),
                 new Destruction("groups seek g --to latest", false, "skips 5 events", "moved g: it skips 5 events"),
-                new Destruction("replay g --from 9", false, "a backlog of 12", "receipts become invalid"),
+                new Destruction("groups seek g --from 9", false, "a backlog of 12", "receipts become invalid"),
                 new Destruction("streams retention crm --time 7d", false, "keeps everything", "older than 7 d"),
                 new Destruction("streams retention crm --bytes 1GiB", false, "has 9 events", "newest 1.0 GiB"),
                 new Destruction(

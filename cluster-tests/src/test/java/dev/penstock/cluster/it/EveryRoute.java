@@ -163,6 +163,7 @@ final class EveryRoute {
                         .map(transform -> "{\"offset\":\"" + offset + "\",\"limit\":1,\"transform\":" + transform + "}")
                         .toList();
             case "/v1/groups/{group}/seek" -> List.of("{\"to\":\"earliest\",\"dry_run\":true}");
+            case "/v1/groups/{group}/replays" -> List.of("{\"start\":\"earliest\",\"dry_run\":true}");
             case "/v1/groups/{group}/redrive" -> List.of("{\"filter\":{\"where\":\"has(record.doc.none)\"}}");
             default -> throw new AssertionError("EveryRoute needs a request for " + operation);
         };

@@ -1,5 +1,7 @@
 package dev.penstock.broker.cli.common;
 
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +48,25 @@ public final class ConfirmOption {
 
     /** Asks a person, and fails unless the answer is yes. A script goes on without {@code --yes}. */
     public void ask(String consequence) {
-        person().ifPresent(terminal -> {
-            String warning = String.join(
-                    System.lineSeparator(), Lines.wrapped("warning: ", consequence.replaceAll("\\p{Cntrl}", "?"), 2));
-            String answer = terminal.ask(warning + System.lineSeparator() + "Continue? [y/N] ");
-            if (!answer.strip().matches("(?i)y|yes")) {
-                throw new CommandFailed(ExitCode.FAILURE, "not confirmed; nothing was changed", "");
-            }
-        });
+        if (willAsk()) {
+            choose(consequence, "Continue? [y/N] ", Map.of("y", true, "yes", true));
+        }
+    }
+
+    /**
+     * Asks a person for one of several ways, and fails at any other answer. Call it only if {@link #willAsk}.
+     *
+     * @param ways by their answers in lower case
+     */
+    public <T> T choose(String consequence, String question, Map<String, T> ways) {
+        String warning = String.join(
+                System.lineSeparator(), Lines.wrapped("warning: ", consequence.replaceAll("\\p{Cntrl}", "?"), 2));
+        String answer = person().orElseThrow().ask(warning + System.lineSeparator() + question);
+        T chosen = ways.get(answer.strip().toLowerCase(Locale.ROOT));
+        if (chosen == null) {
+            throw new CommandFailed(ExitCode.FAILURE, "not confirmed; nothing was changed", "");
+        }
+        return chosen;
     }
 
     private Optional<Terminal> person() {

@@ -136,6 +136,8 @@ public final class Failures {
             case "MASTER_KEY" ->
                 "give all nodes the same cluster.master_key (32 or more random characters, as penstock init writes it),"
                         + " then restart them one by one";
+            case "ROWS_CHANGED" ->
+                "add --changed-rows range_only if the consumer acts on each event, or --changed-rows to_present if it keeps rows";
             case "NO_LEADER" -> "penstock cluster shows which nodes are up; a majority is needed";
             default ->
                 switch (e.status()) {

@@ -114,7 +114,7 @@ public final class DeadLettersCommand extends ParentCommand {
                     letter.number(),
                     Quantities.time(letter.diedAt()),
                     letter.deliveryCount(),
-                    letter.action(),
+                    letter.action() + (letter.replay() ? " (replay)" : ""),
                     letter.table(),
                     letter.event().map(event -> Event.text(event.key())).orElse(""),
                     letter.lastError()));
@@ -150,6 +150,9 @@ public final class DeadLettersCommand extends ParentCommand {
                     .row("reason", letter.reason())
                     .row("deliveries", letter.deliveryCount())
                     .row("died", letter.diedAt());
+            if (letter.replay()) {
+                table.row("sent by", "a replay");
+            }
             if (!letter.lastError().isEmpty()) {
                 table.row("last error", letter.lastError());
             }

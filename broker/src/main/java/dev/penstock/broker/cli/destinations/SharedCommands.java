@@ -5,6 +5,7 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.cli.groups.ReplayProgress;
 import dev.penstock.broker.cli.groups.RetryOptions;
 import dev.penstock.client.SinkInfo;
 import dev.penstock.client.Sinks;
@@ -70,6 +71,7 @@ final class SharedCommands {
             }
             TextTable table = new TextTable("property", "value");
             addRows(table, "", shown.json().deepCopy().put("state", SinkTables.state(shown)));
+            ReplayProgress.addTo(table, session, shown.json());
             table.print(session.out());
             if (shown.json().has("copy")) {
                 SinkTables.copied(session, shown, sinks().verification(name).json());

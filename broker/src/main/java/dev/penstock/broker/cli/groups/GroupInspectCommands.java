@@ -13,7 +13,6 @@ import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupMessages;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.expressions.settings.GroupSettings;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +33,12 @@ final class GroupInspectCommands {
             if (session.isJson()) {
                 session.out().println(found);
             } else {
-                print(session.out(), found);
+                print(found);
             }
             session.warn(found.warnings());
         }
 
-        private static void print(PrintWriter out, GroupInfo group) {
+        private void print(GroupInfo group) {
             TextTable table = new TextTable("property", "value")
                     .row("group", group.name())
                     .row("stream", group.stream())
@@ -73,7 +72,8 @@ final class GroupInspectCommands {
                     .row("oldest unsettled", Quantities.age(group.oldestUnsettledAge()));
 
             addOptional(table, group);
-            table.print(out);
+            ReplayProgress.addTo(table, session, group.json());
+            table.print(session.out());
         }
 
         private static void addOptional(TextTable table, GroupInfo group) {
@@ -186,7 +186,7 @@ final class GroupInspectCommands {
                     .below("key", "last error");
             messages.forEach(message -> table.row(
                     message.offset(),
-                    message.state(),
+                    message.state() + (message.replay() ? " (replay)" : ""),
                     message.deliveryCount(),
                     message.endsIn(),
                     message.action(),

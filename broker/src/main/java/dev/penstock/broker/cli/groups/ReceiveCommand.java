@@ -123,6 +123,8 @@ public final class ReceiveCommand extends ClientCommand.OfGroup implements Runna
         // A transform can give the message any other form.
         boolean isNative = message.event().metadata().has("commit_timestamp")
                 && message.event().json().has("record");
-        return message.deliveryCount() + "x  " + (isNative ? TailCommand.line(message.event()) : message.event());
+        return message.deliveryCount()
+                + (message.replay() ? "x  replay  " : "x  ")
+                + (isNative ? TailCommand.line(message.event()) : message.event());
     }
 }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         description =
                 "Moves a group to a position. It delivers all events from there on, and none before. Receipts become invalid.",
         footer = {"", "Example: penstock groups seek workers --after 4711 --dry-run"})
-class SeekCommand extends ClientCommand.OfGroup implements Runnable {
+final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
 
     @Mixin
     private final StartPositionOption start = new StartPositionOption();
@@ -98,7 +98,7 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
     private Optional<String> end(Sought seek) {
         return Optional.ofNullable(seek.until())
                 .map(offset -> "the group ends before the offset " + offset
-                        + ", and gets no later change until you run: penstock replay " + group + " --at " + offset
+                        + ", and gets no later change until you run: penstock groups seek " + group + " --at " + offset
                         + " --no-end");
     }
 

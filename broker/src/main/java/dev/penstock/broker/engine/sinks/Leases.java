@@ -157,7 +157,9 @@ final class Leases {
         messages.clear();
         all.forEach(message -> messages.add(message.withoutJson()));
         List<SinkEvent> events = all.stream().map(Leases::sinkEvent).toList();
-        return new SinkBatch(events, all.get(0).lease().generation(), all.get(0).deliveryCount());
+        DeliveredMessage first = all.getFirst();
+        SinkBatch batch = new SinkBatch(events, first.lease().generation(), first.deliveryCount());
+        return first.isReplay() ? batch.asReplay() : batch;
     }
 
     private Object target(DeliveredMessage message) {

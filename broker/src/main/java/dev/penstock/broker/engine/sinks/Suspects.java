@@ -18,7 +18,7 @@ final class Suspects {
     private static final int MAX_REMEMBERED = 20_000;
 
     /** Only messages of the same kind share a batch. */
-    record Kind(boolean isRetry, int maxEvents) {}
+    record Kind(boolean isRetry, boolean isReplay, int maxEvents) {}
 
     private final Map<Long, Integer> maxEventsByOffset = new LinkedHashMap<>();
 
@@ -43,7 +43,10 @@ final class Suspects {
     Kind kind(DeliveredMessage message) {
         boolean alone = isRetry(message) && isLast(message);
         int maxEvents = alone ? 1 : maxEventsByOffset.getOrDefault(offset(message), Integer.MAX_VALUE);
-        return new Kind(isRetry(message), isRetry(message) ? Math.max(retriesPerBatch, maxEvents) : maxEvents);
+        return new Kind(
+                isRetry(message),
+                message.isReplay(),
+                isRetry(message) ? Math.max(retriesPerBatch, maxEvents) : maxEvents);
     }
 
     /** Notes an outcome. Returns true if it must not count, because it may be the fault of another message of the batch. */

@@ -36,7 +36,10 @@ final class RouteAudit {
 
     /** Other routes may ignore the member {@code dry_run}, so it must not keep them out of the trail. */
     private static final Set<String> WITH_DRY_RUN = Set.of(
-            "/v1/groups/{group}/seek", "/v1/sources/{source}/replica-identity", "/v1/sources/{source}/exclude-columns");
+            "/v1/groups/{group}/seek",
+            "/v1/groups/{group}/replays",
+            "/v1/sources/{source}/replica-identity",
+            "/v1/sources/{source}/exclude-columns");
 
     /** These are recorded because they connect somewhere or give access, but they set nothing themselves. */
     private static final Pattern SETS_NOTHING =

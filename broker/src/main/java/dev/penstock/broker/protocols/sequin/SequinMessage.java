@@ -30,10 +30,11 @@ final class SequinMessage {
             return;
         }
         MessageContext context = new MessageContext(group, event.epoch());
-        body.add(SequinEnvelope.of(
-                event.json(),
-                context,
-                stream -> hosts.computeIfAbsent(stream, hostOf),
-                ours -> ours.put("delivery_count", delivery.deliveryCount())));
+        body.add(SequinEnvelope.of(event.json(), context, stream -> hosts.computeIfAbsent(stream, hostOf), ours -> {
+            ours.put("delivery_count", delivery.deliveryCount());
+            if (delivery.isReplay()) {
+                ours.put("replay", true);
+            }
+        }));
     }
 }

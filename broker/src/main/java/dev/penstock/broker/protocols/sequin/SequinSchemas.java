@@ -93,6 +93,9 @@ final class SequinSchemas {
             List<String> unchanged,
             int deliveryCount,
 
+            @Doc("True if a replay has sent the message, and otherwise not present.")
+            Optional<Boolean> replay,
+
             @Doc("It is never present, because an event on which the filter fails becomes a dead letter.")
             Optional<String> filterError) {}
 

@@ -49,6 +49,9 @@ public final class MessageAttributes {
         all.put("action", event.action().word());
         all.put("commit_lsn", event.commitLsn().toString());
         all.put("offset", Offsets.format(event.offset()));
+        if (delivery.isReplay()) {
+            all.put("replay", "true");
+        }
         all.put("schema", event.schema());
         all.put("table", event.table());
         // SQS knows no empty value; messages and gaps have no table.

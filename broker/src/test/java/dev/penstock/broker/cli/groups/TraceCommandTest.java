@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code trace} and {@code replay}. */
+/** {@code trace} and {@code groups seek}. */
 class TraceCommandTest extends OnFakeApi {
 
     private static final String ID = "01J5BCFR8F8DBJDXAQ5YJPZ6VY";
@@ -83,12 +83,12 @@ class TraceCommandTest extends OnFakeApi {
     }
 
     @Test
-    void shouldReplayAsSeekDoes() {
+    void shouldShowWhatASeekWouldDo() {
         api.responses(
                 "POST /v1/groups/workers/seek",
                 "{\"from\":\"0000000000000009\",\"to\":\"0000000000000004\",\"events\":5}");
 
-        CliRun run = run("replay", "workers", "--from", "4", "--dry-run");
+        CliRun run = run("groups", "seek", "workers", "--from", "4", "--dry-run");
 
         assertThat(run.out()).contains("workers  0000000000000009  0000000000000004       5");
         assertThat(run.err()).contains("nothing was changed (--dry-run)");

@@ -112,7 +112,7 @@ class EventsCommandsTest extends OnTestNode {
         assertThat(run("groups messages workers").out()).contains("last error: no customer");
         assertThat(run("trace 2 --group workers --state not_matched").out())
                 .contains("condition: record.status=='new'");
-        assertThat(run("replay workers --from earliest --dry-run").err())
+        assertThat(run("groups seek workers --from earliest --dry-run").err())
                 .contains("its filter selects 2 events from there on; 2 would come again");
         assertThat(run("groups discard workers 0").out()).isEqualTo("discarded 1\n");
         assertThat(run("groups discard workers 0").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
@@ -146,9 +146,7 @@ class EventsCommandsTest extends OnTestNode {
         }
         run("groups create g" + option);
         assertThat(java.group("g").floor()).isEqualTo(first);
-        for (String command : List.of("groups seek", "replay")) {
-            assertThat(run(command + " g --json" + option).out()).contains("\"to\":\"" + first);
-        }
+        assertThat(run("groups seek g --json" + option).out()).contains("\"to\":\"" + first);
         assertThat(java.seek("g", isAt ? StartAt.at(offset) : StartAt.after(offset), true)
                         .to())
                 .isEqualTo(first);
@@ -165,8 +163,8 @@ class EventsCommandsTest extends OnTestNode {
         for (String route : List.of("?at=1&offset=1", "/events?at=1&after=1", "/events?order=desc&after=1")) {
             assertThatThrownBy(() -> java.json("/v1/streams/main" + route)).hasMessageContaining("'after'");
         }
-        for (String command :
-                List.of("tail main --at 1 --after 1", "replay g --to 1 --after 1", "replay g", "events --after -15m")) {
+        for (String command : List.of(
+                "tail main --at 1 --after 1", "groups seek g --to 1 --after 1", "replay g", "events --after -15m")) {
             assertThat(run(command).err()).as(command).contains("expected", "--after");
         }
     }

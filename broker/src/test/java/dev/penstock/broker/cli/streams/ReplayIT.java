@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replays with a start and an end, through a follower. Postgres tells the times and the LSNs. */
+/** Ranges with a start and an end, through a follower. Postgres tells the times and the LSNs. */
 @OnSharedCluster(perTest = true)
 @Tag("slow")
 class ReplayIT {
@@ -121,8 +121,8 @@ class ReplayIT {
 
         assertThat(cluster.client().group("key").lostAtMost()).isZero();
         assertThat(List.of(
-                        "replay key --dry-run --no-end",
-                        "replay key --yes --no-end",
+                        "groups seek key --dry-run --no-end",
+                        "groups seek key --yes --no-end",
                         "groups create late",
                         "tail --limit 1",
                         "events",
@@ -142,21 +142,23 @@ class ReplayIT {
         cluster.postgres().execute("update notes set id = id where id = 2");
         insert(1);
 
-        assertThat(run("replay work --dry-run --at", marks.get(1).time, "--until", to)
+        assertThat(run("groups seek work --dry-run --at", marks.get(1).time, "--until", to)
                         .err())
                 .contains("selects 2 events", "--no-end");
         assertThat(cluster.client().group("work").until()).isEmpty();
-        run("replay work --yes --at", marks.get(1).time, "--until", to);
+        run("groups seek work --yes --at", marks.get(1).time, "--until", to);
         assertThat(drain("work"))
                 .as("a newer version after the end replaces none")
                 .containsExactly(1, 2);
-        run("replay work --yes --at earliest");
+        run("groups seek work --yes --at earliest");
         assertThat(drain("work")).containsExactly(0, 1, 2);
         assertThat(attempt("backfill start public.notes --group work").err()).contains("it has an end");
         run("tail --at earliest --until", now());
-        assertThat(attempt("replay work --yes --at", marks.get(3).time).err()).contains("is after its end");
+        assertThat(attempt("groups seek work --yes --at", marks.get(3).time).err())
+                .contains("is after its end");
 
-        run("replay work --yes --no-end --at " + cluster.client().group("work").until());
+        run("groups seek work --yes --no-end --at "
+                + cluster.client().group("work").until());
 
         assertThat(drain("work")).containsExactly(2, 3);
         assertThat(cluster.client().group("work").state()).isEqualTo("active");

@@ -13,6 +13,8 @@ import dev.penstock.broker.features.archives.FillPorts;
 import dev.penstock.broker.features.archives.FillService;
 import dev.penstock.broker.features.archives.api.ArchiveTableApi;
 import dev.penstock.broker.features.archives.api.FillApi;
+import dev.penstock.broker.features.archives.api.ReplayApi;
+import dev.penstock.broker.features.archives.replay.ReplayService;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.waits.GroupWaits;
 import dev.penstock.broker.features.verification.Verifications;
@@ -144,7 +146,7 @@ public final class ServedSinks {
                 .orElseThrow();
     }
 
-    /** Returns the routes that read what sinks have written: verifications of copies, and fills from archives. */
+    /** Returns the routes that read what sinks have written: verifications of copies, fills from archives, and replays. */
     public List<Route> readingRoutes(
             GroupService groups, LocalLog log, GroupWaits waits, HttpCounters counters, ReaderPool readers) {
         List<Route> routes = new ArrayList<>();
@@ -160,7 +162,11 @@ public final class ServedSinks {
         FillPorts fills = new FillPorts(
                 log, log, service.destinations(), counters.responseMemory().turn(), Scratch.ofThisMachine());
         routes.addAll(new ArchiveTableApi(log, Clock.systemUTC(), readers).routes());
-        routes.addAll(new FillApi(new FillService(fills), readers).routes());
+        FillService filling = new FillService(fills);
+        routes.addAll(new FillApi(filling, readers).routes());
+        ReplayService replays =
+                new ReplayService(log, log, counters.responseMemory().turn(), filling);
+        routes.addAll(new ReplayApi(replays, readers).routes());
         return routes;
     }
 }

@@ -292,6 +292,11 @@ class OpenApiIT {
                             "{\"name\":\"new-orders\",\"stream\":\"main\",\"filter\":{\"actions\":[\"truncate\"]}}"));
             live.put("orders-worker", "new-orders");
         }
+        if (path.contains("/replays") && !example.operation().method().equals("POST")) {
+            String range = "{\"start\":\"earliest\",\"changed_rows\":\"range_only\"}";
+            JsonNode begun = expect(202, send("POST", "/v1/groups/orders-worker/replays", ADMIN, range));
+            live.put("replays/4711", "replays/" + begun.get("id"));
+        }
         if (example.name().equals("parked")) {
             parkAKey();
         }

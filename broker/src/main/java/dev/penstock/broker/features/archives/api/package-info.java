@@ -1,4 +1,4 @@
-/** The routes of fills. */
+/** The routes of fills and replays. */
 @NullMarked
 package dev.penstock.broker.features.archives.api;
 

@@ -129,6 +129,9 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             @Safe Instant lastDeliveredAt,
             @Safe Instant diedAt,
 
+            @Safe @Doc("True if a replay has sent the message, and otherwise not present.")
+            Optional<Boolean> replay,
+
             @Doc("The last `error` of a nack, or the last failure at a destination.")
             Optional<String> lastError,
 
@@ -239,6 +242,7 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
                 Instant.ofEpochMilli(stored.firstDeliveredWallMillis()),
                 Instant.ofEpochMilli(stored.lastDeliveredWallMillis()),
                 Instant.ofEpochMilli(stored.deadLetteredWallMillis()),
+                stored.replayed() ? Optional.of(true) : Optional.empty(),
                 listed.lastError(),
                 preview.ifRendered(event));
     }

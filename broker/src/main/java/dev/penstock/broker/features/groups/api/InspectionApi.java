@@ -68,7 +68,7 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
             @JsonUnwrapped EventPreview preview) {}
 
     record UnsettledPage(
-            @Safe @Doc("Sorted by offset, with redriven messages last.")
+            @Safe @Doc("Sorted by offset, with redriven and replayed messages last.")
             List<ListedMessage> messages,
 
             @Safe @Doc("Where the next request starts, or null at the end.") @As(Codecs.Offset.class) @Nullable

@@ -49,6 +49,9 @@ record ListedMessage(
             @Safe Optional<Instant> firstDeliveredAt,
             @Safe Optional<Instant> lastDeliveredAt,
 
+            @Safe @Doc("True if a replay has sent the message, and otherwise not present.")
+            Optional<Boolean> replay,
+
             @Safe @Doc("The number that the message had as a dead letter.") @As(Codecs.Offset.class)
             Optional<Long> redrivenFrom,
 
@@ -70,6 +73,7 @@ record ListedMessage(
                     message.deliveries(),
                     first,
                     first.map(delivered -> Instant.ofEpochMilli(message.lastDeliveredWallMillis())),
+                    unsettled.isReplay() ? Optional.of(true) : Optional.empty(),
                     Optional.of(message.offset())
                             .filter(RedrivenOffset::isRedriven)
                             .map(RedrivenOffset::deadLetter),
@@ -82,6 +86,7 @@ record ListedMessage(
                     dead.deliveries(),
                     Optional.of(Instant.ofEpochMilli(dead.firstDeliveredWallMillis())),
                     Optional.of(Instant.ofEpochMilli(dead.lastDeliveredWallMillis())),
+                    dead.replayed() ? Optional.of(true) : Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());

@@ -48,6 +48,9 @@ final class MessageJson {
             int deliveryCount,
             Instant firstDeliveredAt,
 
+            @Doc("True if a replay has sent the message, and otherwise not present.")
+            Optional<Boolean> replay,
+
             @Doc("Never present. An event on which the filter fails becomes a dead letter.")
             Optional<String> filterError,
 
@@ -87,7 +90,7 @@ final class MessageJson {
             text.append("{\"receipt\":\"").append(delivery.receipt());
             text.append("\",\"delivery_count\":").append(delivery.deliveryCount());
             text.append(",\"first_delivered_at\":\"").append(firstText);
-            text.append('"');
+            text.append(delivery.isReplay() ? "\",\"replay\":true" : "\"");
             text.append(",\"event\":");
             body.add(text.toString().getBytes(StandardCharsets.UTF_8));
             body.add(delivery.event().body());

@@ -296,7 +296,12 @@ public final class EventTrace {
         private Unsettled seen(UnsettledMessage row) {
             OptionalLong remaining = GroupInspection.remaining(row, state.logTimeMillis());
             return new Unsettled(
-                    row, log.shown(row.offset()), remaining, log.event(row.offset(), false), log.lastError(row));
+                    row,
+                    log.shown(row.offset()),
+                    remaining,
+                    log.event(row.offset(), false),
+                    log.lastError(row),
+                    log.isReplay(row));
         }
 
         private Optional<InGroup> deadLetter() {

@@ -55,7 +55,8 @@ public final class GroupInspection {
             long offset,
             OptionalLong remainingMillis,
             Optional<RenderedEvent> event,
-            Optional<String> lastError) {}
+            Optional<String> lastError,
+            boolean isReplay) {}
 
     /**
      * In order of offsets.
@@ -133,7 +134,8 @@ public final class GroupInspection {
                     next = OptionalLong.of(row.offset());
                     break;
                 }
-                messages.add(new Unsettled(row, log.shown(row.offset()), remaining(row), event, log.lastError(row)));
+                messages.add(new Unsettled(
+                        row, log.shown(row.offset()), remaining(row), event, log.lastError(row), log.isReplay(row)));
             }
             return new Messages(
                     view.appliedIndex(),
@@ -193,7 +195,8 @@ public final class GroupInspection {
                         log.shown(message.offset()),
                         remaining(message),
                         log.event(message.offset(), false),
-                        log.lastError(message)));
+                        log.lastError(message),
+                        log.isReplay(message)));
         BlockedKey shown = new BlockedKey(place.key(), place.offset(), blocked.subject());
         return new BlockedKeyEvents(shown, table, first, reason.why(), blockedBy);
     }

@@ -10,11 +10,13 @@ import dev.penstock.broker.engine.planning.KeyMigration;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
+import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.Collection;
@@ -58,6 +60,17 @@ final class InspectedLog {
 
     Optional<String> lastError(UnsettledMessage message) {
         return view.lastError(group, message);
+    }
+
+    /** Returns whether a replay has sent the message, also if it has been a dead letter since. */
+    boolean isReplay(UnsettledMessage message) {
+        long offset = message.offset();
+        return RedrivenOffset.isRedriven(offset)
+                ? view.deadLetters()
+                        .find(group, RedrivenOffset.deadLetter(offset))
+                        .filter(DeadLetter::replayed)
+                        .isPresent()
+                : ReplayedOffset.isReplayed(offset);
     }
 
     /**

@@ -50,7 +50,7 @@ class InspectionResponsesTest {
             long offset, State state, OptionalLong remaining, Optional<RenderedEvent> event) {
         UnsettledMessage message = new UnsettledMessage(
                 offset, state, new LeaseRef(offset, 7, 0), 5_000, 3, 1_790_000_001_500L, KeyOrder.NONE);
-        return new Unsettled(message, message.offset(), remaining, event, Optional.empty());
+        return new Unsettled(message, message.offset(), remaining, event, Optional.empty(), false);
     }
 
     private static RenderedEvent withoutJson(long offset) {

@@ -79,7 +79,7 @@ record Endpoint(
     }
 
     /** Makes the request for these events, signed at the time of the attempt. */
-    EndpointRequest request(List<SinkEvent> events, EventRoutes.Route route, long wallMillis) {
+    EndpointRequest request(List<SinkEvent> events, boolean isReplay, EventRoutes.Route route, long wallMillis) {
         boolean batch = batchSize > 1 || isAlwaysInData;
         WebhookBody body = body(events, batch);
         List<SigningSecret> secrets = previousSecret
@@ -90,6 +90,9 @@ record Endpoint(
         all.putAll(headers);
         if (!all.containsKey(TraceHeaders.PARENT)) {
             TraceHeaders.ofAll(events).forEach(all::putIfAbsent);
+        }
+        if (isReplay) {
+            all.put("penstock-replay", "true");
         }
         all.put("content-type", body.contentType());
         all.putAll(SigningSecret.headers(idOf(events), wallMillis / 1_000, body.bytes(), secrets));

@@ -50,7 +50,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock) im
                 .getBytes(StandardCharsets.UTF_8);
         SinkEvent event = new SinkEvent(0, Ulid.text(id), Action.MESSAGE, "", "", micros, new byte[0], json, json);
         EventRoutes.Route route = endpoint.routes().of(event);
-        return client.send(endpoint.request(List.of(endpoint.shapedTest(event)), route, micros / 1_000));
+        return client.send(endpoint.request(List.of(endpoint.shapedTest(event)), false, route, micros / 1_000));
     }
 
     @Override
@@ -67,8 +67,8 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock) im
         RequestGate gate = new RequestGate(batch.permit()::hold, batch.permit().revoked());
 
         return CompletableFuture.completedFuture(batch.events())
-                .thenCompose(events ->
-                        client.send(endpoint.request(events, route, wallMillis).through(gate)))
+                .thenCompose(events -> client.send(endpoint.request(events, batch.isReplay(), route, wallMillis)
+                        .through(gate)))
                 .handle((response, bug) -> {
                     if (bug != null) {
                         LoggerFactory.getLogger(WebhookSink.class)
