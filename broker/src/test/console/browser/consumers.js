@@ -57,6 +57,31 @@ export const consumers = {
         await assertAccessible(tab);
     },
 
+    async 'should replay a range after a choice about its changed rows, and cancel it'(tab, demo) {
+        await groupWithRows(demo, 'billed');
+        await api(demo, 'POST', 'groups/billed/ack', {receipts: (await receive(demo, 'billed', 3)).receipts});
+        await sql(demo.postgres, `update orders set note = 'four' where status = 'billed' and note = 'one'`);
+        const {messages: [update]} = await api(demo, 'POST', 'groups/billed/receive', {wait: '30s'});
+        await api(demo, 'POST', 'groups/billed/ack', {receipts: [update.receipt]});
+        await visit(tab, '#/consumers/billed');
+        await press(tab, 'Replay');
+        await type(tab, 'Until', update.event.offset);
+        await press(tab, 'Preview');
+        await sees(tab, '3 events will be delivered again.');
+        await sees(tab, '1 row of this range has changed since.');
+        await tick(tab, /^The range only/);
+        await sees(tab, '--changed-rows range_only');
+        await assertAccessible(tab);
+        await confirm(tab, 'Replay');
+        const {messages: [first]} = await api(demo, 'POST', 'groups/billed/receive', {wait: '30s'});
+        assert.deepEqual([first.replay, first.event.record.note], [true, 'one']);
+        await api(demo, 'POST', 'groups/billed/ack', {receipts: [first.receipt]});
+        await sees(tab, '1 of 3 events settled');
+        await assertAccessible(tab);
+        await pressAndConfirm(tab, 'Cancel the replay');
+        await sees(tab.getByRole('table', {name: 'Replays'}), 'Cancelled');
+    },
+
     async 'should show a dead letter with its error, and redrive it'(tab, demo) {
         await groupWithRows(demo, 'failing', {max_deliveries: 1});
         await api(demo, 'POST', 'groups/failing/nack', {receipts: (await receive(demo, 'failing', 3)).receipts, error: '<b>no card</b>'});

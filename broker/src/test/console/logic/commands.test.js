@@ -45,6 +45,8 @@ const EXAMPLES = [
     actions.updateGroup(consumer, {filter: {}, mode: 'changes'}),
     actions.seek('billing', {lsn: '0/16B3748'}), actions.seek('billing', {time: '2026-11-21T10:00:00.000Z'}),
     actions.seek('billing', {at: '0'}, {noEnd: true}), actions.discard('billing', '7000'), actions.acceptLoss('billing'),
+    actions.cancelReplay('billing', 7), actions.replay('billing', {at: '0'}, 'latest', {dryRun: true}),
+    actions.replay('billing', {at: '0'}, 'latest', {changedRows: 'to_present'}),
     actions.redrive('billing'), actions.redrive('billing', ['7000']), actions.deleteDeadLetters('billing'),
     actions.deleteDeadLetters('billing', ['7000']), actions.receive('billing'), actions.testFilter('crm', filter),
     actions.testTransform('crm', filter, transform), actions.updateGroup(consumer, {transform}),

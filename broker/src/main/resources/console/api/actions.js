@@ -234,6 +234,18 @@ export const seek = (group, to, {dryRun, noEnd} = {}) => post(['groups', group, 
     words('groups seek', [group], {'at': positionWord(to), 'no-end': noEnd, 'dry-run': dryRun}),
     {to, dry_run: dryRun, ...(noEnd && {until: null})});
 
+/**
+ * @type {(group: string, start: Api.Start, until: Api.Start, options?: {dryRun?: boolean, changedRows?: Api.ChangedRows})
+ *     => Api.Action<Api.Replay>}
+ */
+export const replay = (group, start, until, {dryRun, changedRows} = {}) => post(['groups', group, 'replays'],
+    words('replay', [group],
+        {'at': positionWord(start), 'until': positionWord(until), 'changed-rows': changedRows, 'dry-run': dryRun, 'no-wait': !dryRun}),
+    {start, until, changed_rows: changedRows, dry_run: dryRun});
+
+/** @type {(group: string, id: number) => Api.Action<Api.Replay>} */
+export const cancelReplay = (group, id) => request('DELETE', ['groups', group, 'replays', id], words('replay', [group], {cancel: true}));
+
 /** @type {(group: string, numbers?: string[], offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
 export const redrive = (group, numbers, offset) => post(['groups', group, 'redrive'],
     words('dead-letters redrive', [group, ...numbers ?? []]), {dead_letters: numbers, offset});

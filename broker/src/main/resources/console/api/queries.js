@@ -81,6 +81,9 @@ export const deadLetters = (group, query) => getRows(['groups', group, 'dead-let
 /** @type {(group: string, number: string, preview?: number) => Api.Query<Api.DeadLetter>} */
 export const deadLetter = (group, number, preview) => getRows(['groups', group, 'dead-letters', number], {preview});
 
+/** @type {(group: string) => Api.Query<{replays: Api.Replay[]}>} */
+export const replays = (group) => get(['groups', group, 'replays']);
+
 /** @type {(name: string) => Api.Query<Api.Webhook>} */
 export const webhook = (name) => get(['webhooks', name]);
 

@@ -78,6 +78,8 @@ declare namespace Api {
     type Settings = Form<'GroupChange'>;
     type Group = Edited<'DescribedGroup', 'mode' | 'retention' | 'filter'>;
     type Seek = Schema<'Sought'>;
+    type Replay = Schema<'Replay'>;
+    type ChangedRows = NonNullable<Schema<'NewReplay'>['changed_rows']>;
     type DeadLetter = Schema<'DeadLetter'>;
     type Position = Exclude<Form<'Start'>, string | {offset: unknown} | {after: unknown}>;
     type NewConsumer = Omit<Form<'NewGroup'>, 'start' | 'transform'> & Settings & {stream: string; start?: string};

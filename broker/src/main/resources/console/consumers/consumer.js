@@ -21,6 +21,7 @@ import {Attempts} from '../destinations/attempts.js';
 import {DeadLetters} from './dead-letters.js';
 import {Seek, Settings} from './dialogs.js';
 import {Messages} from './messages.js';
+import {NewReplay, Replays} from './replays.js';
 import {sinkCard} from '../destinations/sink.js';
 import {Charts, groupFigures, settingsCard} from './summary.js';
 import {Trouble, useDestination} from './trouble.js';
@@ -43,7 +44,8 @@ function buttons(group, destination) {
                 () => `${name} runs again.`)
             : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'),
                 () => `${name} is paused. Its events wait.`),
-        can(group, 'seek') && dialogButton({label: 'Seek', icon: 'history'}, `Seek ${name}`, Seek({group})),
+        can(group, 'replay') && dialogButton({label: 'Replay', icon: 'history'}, `Replay into ${name}`, NewReplay({group})),
+        can(group, 'seek') && dialogButton({label: 'Seek', icon: 'arrow'}, `Seek ${name}`, Seek({group})),
         confirmButton({label: 'Delete', look: 'danger'}, {
             question: `Delete the ${isDestination(group) ? 'destination' : 'group'} ${name}?`,
             consequence: `This deletes ${lost}, and cannot be undone. The stream keeps its events.`,
@@ -77,6 +79,7 @@ function body(route, group, destination) {
             destination && 'type' in destination && (destination.type === 'archive'
                 ? ArchiveTables({name: destination.name})
                 : Verification({sink: destination})),
+            can(group, 'replay') && Replays({group: group.name}),
             Charts({route, group}),
             h('div.columns', settingsCard(group, edit),
                 destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination))),

@@ -13,12 +13,13 @@ import {actionButton, confirmButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, tabs} from '../ui/layout.js';
 import {pager, table} from '../ui/table.js';
-import {isolated, mark, Time} from '../ui/text.js';
+import {badge, isolated, mark, Time} from '../ui/text.js';
 
 /** A key without access to rows gets no event. @param {string} stream @param {Api.Message} message */
-export function subject(stream, {offset: at, table: name, event: message}) {
+export function subject(stream, {offset: at, table: name, event: message, replay}) {
     const event = nativeEvent(message);
-    return [h('div.actions', eventLink(stream, at), event ? rowName(event) : isolated(name ?? '')),
+    return [h('div.actions', eventLink(stream, at), event ? rowName(event) : isolated(name ?? ''),
+        replay && badge({tone: 'info', word: 'Replay'})),
         event ? gist(event) : message !== undefined && h('span.gist', isolated(shortened(stringify(message), 200)))];
 }
 

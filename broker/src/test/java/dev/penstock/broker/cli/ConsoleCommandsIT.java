@@ -38,6 +38,8 @@ class ConsoleCommandsIT {
             "there is no gap to accept",
             "groups discard",
             "has no message at offset",
+            "replay billing --cancel",
+            "has no running replay",
             "sinks skip",
             "is not held at any event");
 
@@ -66,6 +68,10 @@ class ConsoleCommandsIT {
             SoftAssertions all = new SoftAssertions();
 
             for (String line : Files.readAllLines(COMMANDS)) {
+                if (line.startsWith("penstock replay")) {
+                    await().atMost(TestCluster.TIMEOUT)
+                            .until(() -> cluster.client().stream("crm").events() > 0);
+                }
 
                 CliRun run = CliRun.of(
                         cli,

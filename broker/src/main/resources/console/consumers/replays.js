@@ -1,0 +1,120 @@
+// A group gets a range of events again, beside its live messages.
+import {useState} from 'preact/hooks';
+import * as actions from '../api/actions.js';
+import {useForm, useQuery} from '../api/hooks.js';
+import {send} from '../api/http.js';
+import * as queries from '../api/queries.js';
+import {href} from '../logic/address.js';
+import {sectionOf} from '../logic/consumers.js';
+import {count, counted, offset, sentence} from '../logic/format.js';
+import {isAge, positionForms, positionOf} from '../logic/position.js';
+import {go} from '../shell/router.js';
+import {actionForm, confirmButton} from '../ui/action.js';
+import {button} from '../ui/button.js';
+import {Choice, Field, fieldRow} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {card, meter, notice, problem} from '../ui/layout.js';
+import {preferences} from '../ui/preferences.js';
+import {useRunner} from '../ui/runner.js';
+import {table} from '../ui/table.js';
+import {mark, prose, Time} from '../ui/text.js';
+
+/** @type {Record<Api.Replay['state'], Status>} */
+const STATES = {
+    planned: {tone: 'idle', word: 'Planned'},
+    filling: {tone: 'info', word: 'Reading the range'},
+    running: {tone: 'info', word: 'Running'},
+    done: {tone: 'good', word: 'Done'},
+    cancelled: {tone: 'idle', word: 'Cancelled'},
+    failed: {tone: 'bad', word: 'Failed'},
+};
+
+/** @typedef {{from: string, until: string}} Typed */
+
+/** Returns the start and the end, of which an empty one is what is stored now. @param {Typed} typed @param {number} nowMillis */
+function rangeOf({from, until}, nowMillis) {
+    const {utc} = preferences.get();
+    const start = positionOf(from, utc, nowMillis);
+    const end = until.trim() === '' ? /** @type {const} */ ('latest') : positionOf(until, utc, nowMillis);
+    return start && end && {start, end};
+}
+
+/** @param {Api.Group} group @param {Typed} typed */
+async function planOf(group, typed) {
+    const clock = isAge(typed.from) || isAge(typed.until) ? await send(queries.clock(group.stream)) : undefined;
+    const range = rangeOf(typed, Date.parse(clock?.time ?? ''));
+    return range && send(actions.replay(group.name, range.start, range.end, {dryRun: true}));
+}
+
+/** @param {Api.Replay} plan */
+const preview = ({events, changed_rows: rows}) => notice(rows > 0 ? 'warn' : 'info',
+    h('strong', `${counted(events, 'event')} will be delivered again.`),
+    h('p', rows > 0 ? `${counted(rows, 'row')} of this range ${rows === 1 ? 'has' : 'have'} changed since.` : 'Live messages go on.'));
+
+/**
+ * A preview reads the whole range, so it waits for its button. The replay gets the offsets that were counted.
+ * @type {Component<{group: Api.Group}>}
+ */
+export const NewReplay = component(({group}) => {
+    const [{way, ...typed}, set] = useForm({from: '1h', until: '', way: ''});
+    const [last, setLast] = useState(/** @type {{of: Typed, plan: Api.Replay | undefined} | undefined} */ (undefined));
+    const {busy, error, run} = useRunner();
+    const plan = last?.of.from === typed.from && last.of.until === typed.until ? last.plan : undefined;
+    const hasChanged = Boolean(plan?.changed_rows);
+    const changedRows = hasChanged && way ? /** @type {Api.ChangedRows} */ (way) : undefined;
+    return actionForm({
+        action: plan && (changedRows || !hasChanged)
+            ? actions.replay(group.name, {at: offset(plan.start)}, {at: offset(plan.until)}, {changedRows})
+            : undefined,
+        label: 'Replay', next: () => go(href([sectionOf(group), group.name])),
+        done: () => `The replay into ${group.name} has begun.`,
+    },
+    fieldRow(
+        Field({label: 'From', value: typed.from, onInput: (from) => set({from}), code: true}),
+        Field({label: 'Until', value: typed.until, onInput: (until) => set({until}), code: true, placeholder: 'Now'})),
+    h('p.hint', positionForms(preferences.get().utc)),
+    plan ? preview(plan) : [
+        h('div.actions', button({label: 'Preview', busy, refusal: rangeOf(typed, 0) ? undefined : 'Enter a position first.',
+            onClick: () => run(async () => setLast({of: typed, plan: await planOf(group, typed)}))})),
+        problem(error),
+    ],
+    hasChanged && Choice({label: 'Rows that have changed', value: way, onChange: (value) => set({way: value}), options: [
+        ['range_only', 'The range only', 'For a consumer that acts on each event. One that keeps rows would end with old states.'],
+        ['to_present', 'Up to the present', 'Also repeats the later changes of these rows, for a consumer that keeps rows.'],
+    ]}));
+});
+
+/** @param {Api.Replay} replay */
+function progress(replay) {
+    const {state, events, sent, settled, failure} = replay;
+    const text = sent > events || (replay.to_present && replay.changed_rows > 0)
+        ? `${count(settled)} settled, of ${counted(events, 'event')} and the later changes of their rows`
+        : `${count(settled)} of ${counted(events, 'event')} settled`;
+    return [
+        state !== 'filling' && text,
+        state === 'running' && meter(settled / Math.max(events, sent), 'Progress of the replay'),
+        failure && h('span.error', prose(sentence(failure))),
+    ];
+}
+
+/** @param {Api.Replay} replay */
+const isActive = ({state}) => state === 'filling' || state === 'running';
+
+/** @param {string} group @param {Api.Replay} replay */
+const cancelButton = (group, {id = 0}) => confirmButton({label: 'Cancel the replay', small: true, look: 'danger'}, {
+    question: `Cancel the replay into ${group}?`,
+    consequence: 'The rest of the range is not sent. A consumer that keeps rows can be left with old states of them.',
+    action: actions.cancelReplay(group, id), done: ({state}) => `The replay ${state === 'cancelled' ? 'is cancelled' : 'had ended'}.`,
+});
+
+/** Shows nothing for a group that has had no replay. @type {Component<{group: string}>} */
+export const Replays = component(({group}) => {
+    const replays = useQuery(queries.replays(group), {everyMillis: 2000}).data?.replays ?? [];
+    return replays.length > 0 && card({title: 'Replays', flush: true}, table('Replays', replays, ({id}) => String(id), [
+        {title: 'Range', cell: ({start, until}) => `From ${offset(start)} until ${offset(until)}`},
+        {title: 'State', cell: ({state}) => mark(STATES[state])},
+        {title: 'Progress', kind: 'wide', cell: progress},
+        {title: 'Started', cell: (replay) => Time({at: replay.started_at})},
+        {title: 'Actions', kind: 'buttons', cell: (replay) => isActive(replay) && cancelButton(group, replay)},
+    ]));
+});
