@@ -228,8 +228,8 @@ export const walk = {
         const [manual] = await Promise.all([tab.waitForEvent('popup'), press(tab, 'Manual')]);
         await press(manual.getByRole('navigation'), 'What can lose data');
         await sees(manual.getByRole('heading'), 'What can lose data');
-        await type(manual, 'Search the manual', 'replay offset');
-        await sees(manual.getByRole('list', {name: 'Search results'}), 'Replay from an offset');
+        await type(manual, 'Search the manual', 'replay events');
+        await sees(manual.getByRole('list', {name: 'Search results'}), 'Replay events');
         await assertAccessible(manual);
         await manual.close();
     },
