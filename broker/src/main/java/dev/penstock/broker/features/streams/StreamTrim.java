@@ -53,7 +53,9 @@ final class StreamTrim {
         this.view = view;
         this.stream = stream;
         this.limitBytes = limitBytes;
+        long replayed = view.trims().heldForReplays(stream.id());
         this.batches = new ArrayDeque<>(oldest);
+        batches.removeIf(batch -> batch.endOffset() > replayed);
         this.cache = cache;
         this.unclaimed = view.trims().oldestUnclaimed(stream);
         this.to = stream.earliest();
