@@ -16,16 +16,26 @@ final class ReplayPace {
     private static final double SLACK_MILLIS = 8;
 
     private static final double SLACK_FACTOR = 1.25;
-    private static final int MIN_SAMPLES = 4;
 
-    /** After this many adjustments the time without waiting is measured again, because handlers can become slower. */
-    private static final int ADJUSTMENTS_PER_PROBE = 100;
+    /** The messages of one response take the same time, so a mean needs several responses. */
+    private static final int TRIPS_PER_ADJUSTMENT = 5;
+
+    /** The time without waiting is a mean too. The lowest time would make every busy machine look like a queue. */
+    private static final int TRIPS_PER_PROBE = 20;
+
+    /** After this many adjustments that time is measured again, with a quarter of the allowance, because handlers change. */
+    private static final int ADJUSTMENTS_PER_PROBE = 50;
 
     /** A lease that is older than this, and far older than the usual ones, is of a message that has failed without a word. */
     private static final long MIN_STALE_MILLIS = 2_000;
 
     private double allowance = FIRST_ALLOWANCE;
-    private double baseMillis = Double.POSITIVE_INFINITY;
+
+    /** This many of the next samples are of grants from before the probe. */
+    private int earlier = FIRST_ALLOWANCE;
+
+    private boolean isProbing = true;
+    private double baseMillis;
     private long lastMeanMillis;
     private long adjustments;
     private boolean wasUsedUp;
@@ -47,8 +57,13 @@ final class ReplayPace {
 
     /** Notes the time from the grant of a message until it was settled. */
     void settledAfter(long millis) {
+        if (earlier > 0) {
+            earlier--;
+            allowance = earlier == 0 && adjustments == 0 ? 1 : allowance;
+            return;
+        }
         sumMillis += millis;
-        if (++samples >= Math.max(MIN_SAMPLES, allowance)) {
+        if (++samples >= (isProbing ? TRIPS_PER_PROBE : TRIPS_PER_ADJUSTMENT) * allowance()) {
             adjust((double) sumMillis / samples);
             sumMillis = 0;
             samples = 0;
@@ -58,14 +73,16 @@ final class ReplayPace {
 
     private void adjust(double meanMillis) {
         lastMeanMillis = (long) meanMillis;
-        if (adjustments++ % ADJUSTMENTS_PER_PROBE == 0) {
-            allowance = adjustments == 1 ? 1 : Math.max(1, allowance / 4);
-            baseMillis = Double.POSITIVE_INFINITY;
+        baseMillis = isProbing ? meanMillis : baseMillis;
+        isProbing = ++adjustments % ADJUSTMENTS_PER_PROBE == 0;
+        if (isProbing) {
+            earlier = allowance();
+            allowance = Math.max(1, allowance / 4);
             return;
         }
-        baseMillis = Math.min(baseMillis, meanMillis);
         double factor = (SLACK_FACTOR * baseMillis + SLACK_MILLIS) / Math.max(1, meanMillis);
-        allowance = Math.clamp(
-                (factor < 1 ? allowance() : allowance) * Math.clamp(factor, 0.5, wasUsedUp ? 2 : 1), 1, MAX_ALLOWANCE);
+        double next =
+                factor < 1 ? allowance() * Math.max(0.5, factor) : allowance * Math.min(factor, wasUsedUp ? 2 : 1);
+        allowance = Math.clamp(next, 1, MAX_ALLOWANCE);
     }
 }
