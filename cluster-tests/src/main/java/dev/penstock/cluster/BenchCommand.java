@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
             BenchAllCommand.class,
             BenchStreamsCommand.class,
             BenchBackfillCommand.class,
+            BenchReplayCommand.class,
             BenchDocumentsCommand.class,
             BenchTimersCommand.class,
             BenchGroupsCommand.class,
@@ -34,7 +35,7 @@ final class BenchCommand implements Runnable {
         if (spec != null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "say what to measure: ingest, deliver, latency, backlog, all, streams, backfill, groups, sinks, endurance");
+                    "say what to measure: ingest, deliver, latency, backlog, all, streams, backfill, replay, groups, sinks, endurance");
         }
     }
 }
