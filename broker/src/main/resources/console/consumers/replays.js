@@ -111,7 +111,7 @@ const cancelButton = (group, {id = 0}) => confirmButton({label: 'Cancel the repl
 export const Replays = component(({group}) => {
     const replays = useQuery(queries.replays(group), {everyMillis: 2000}).data?.replays ?? [];
     return replays.length > 0 && card({title: 'Replays', flush: true}, table('Replays', replays, ({id}) => String(id), [
-        {title: 'Range', cell: ({start, until}) => `From ${offset(start)} until ${offset(until)}`},
+        {title: 'Range', cell: ({state, start, until}) => `From ${offset(start)}${state === 'filling' ? '' : ` until ${offset(until)}`}`},
         {title: 'State', cell: ({state}) => mark(STATES[state])},
         {title: 'Progress', kind: 'wide', cell: progress},
         {title: 'Started', cell: (replay) => Time({at: replay.started_at})},

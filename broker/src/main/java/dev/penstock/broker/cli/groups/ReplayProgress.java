@@ -50,12 +50,17 @@ public final class ReplayProgress {
         replays.forEach(one -> table.row(
                 one.state(),
                 one.start(),
-                one.until(),
-                one.events(),
-                one.changedRows(),
+                ifCounted(one, one.until()),
+                ifCounted(one, one.events()),
+                ifCounted(one, one.changedRows()),
                 one.settled(),
                 Objects.requireNonNullElse(one.failure(), "")));
         table.print(out);
+    }
+
+    /** The end and the counts are not known before the range has been read. */
+    private static Object ifCounted(Replay replay, Object value) {
+        return replay.state().equals("filling") ? "" : value;
     }
 
     /** Prints each change of the progress, and returns the replay when it has ended. */

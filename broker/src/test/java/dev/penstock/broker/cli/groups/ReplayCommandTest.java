@@ -83,6 +83,15 @@ class ReplayCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldShowNoEndAndNoCountsBeforeTheRangeIsRead() {
+        api.responses(BEGIN, replay("filling", 2));
+
+        assertThat(run("replay", "g", "--at", "4", "--no-wait").out())
+                .contains("filling")
+                .doesNotContain("9", "5", "2");
+    }
+
+    @Test
     void shouldFailWithItsReplay() {
         api.responses(BEGIN, replay("filling", 0))
                 .responses("GET /v1/groups/g/replays", "{\"replays\":[" + replay("failed", 0) + "]}");
