@@ -202,6 +202,7 @@ export const walk = {
         await visit(tab, '#/destinations/lake');
         await sees(tab, target);
         await sees(tab, 'Archive · the whole stream');
+        await sees(tab, 'Tables as they were');
         assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /Seek|Dead letters|Filter|After failures/);
         await assertAccessible(tab);
         await press(tab, 'Edit the settings');
