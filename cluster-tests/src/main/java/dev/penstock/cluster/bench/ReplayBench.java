@@ -52,12 +52,14 @@ public final class ReplayBench implements Benchmark {
             rig.start();
             PenstockClient client = GroupsBench.client(rig);
             writeRange(run, rig, client);
+            // The archive may add a backfill of its own, whose events the group does not get.
+            client.waitFor(ARCHIVE, PATIENCE);
             client.createGroup(GroupSpec.named(GROUP)
                     .inOrder()
                     .on(ClusterRig.STREAM)
                     .from(StartAt.latest())
                     .visibleAfter(Duration.ofSeconds(5)));
-            ReplayedRows handled = new ReplayedRows(rows * CHANGES_OF_A_ROW);
+            ReplayedRows handled = new ReplayedRows(rows * CHANGES_OF_A_ROW, Math.toIntExact(rig.logEnd()));
             AtomicBoolean stop = new AtomicBoolean();
             FutureTask<Integer> writing = new FutureTask<>(liveChanges(run, stop));
             try (GroupConsumer consumer = client.consumer(GROUP, handled::add, ConsumeOptions.defaults())) {
@@ -93,7 +95,7 @@ public final class ReplayBench implements Benchmark {
                         "retention",
                         PATIENCE,
                         LOOK,
-                        () -> Long.parseLong(client.stream(ClusterRig.STREAM).earliest()) == half);
+                        () -> Long.parseLong(client.stream(ClusterRig.STREAM).earliest()) >= half);
                 client.retain(ClusterRig.STREAM, null, null, null);
             }
         }
@@ -131,7 +133,7 @@ public final class ReplayBench implements Benchmark {
         run.step("beginning the replay");
         Replays replays = client.replays(GROUP);
         replays.begin(Replays.Range.from(StartAt.offset("0"))
-                .until(StartAt.offset(Long.toString(events)))
+                .until(StartAt.offset(Long.toString(handled.end)))
                 .changedRows(options.toPresent() ? Replays.ChangedRows.TO_PRESENT : Replays.ChangedRows.RANGE_ONLY));
         await(replays, replay -> replay.sent() > 0);
         long filled = System.nanoTime();

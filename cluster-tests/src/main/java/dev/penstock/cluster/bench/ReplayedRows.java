@@ -18,6 +18,9 @@ final class ReplayedRows {
         long kept;
     }
 
+    /** The offset after the range. */
+    final int end;
+
     private final int events;
     private final BitSet replayed = new BitSet();
     private final Map<Long, Row> rows = new HashMap<>();
@@ -29,7 +32,8 @@ final class ReplayedRows {
     private long outside;
     private long redelivered;
 
-    ReplayedRows(int events) {
+    ReplayedRows(int events, int end) {
+        this.end = end;
         this.events = events;
     }
 
@@ -51,7 +55,7 @@ final class ReplayedRows {
             } else {
                 replayed.set(offset);
                 outOfOrder += offset < row.replayed ? 1 : 0;
-                outside += offset >= events ? 1 : 0;
+                outside += offset >= end ? 1 : 0;
                 row.replayed = offset;
             }
         }
@@ -67,7 +71,7 @@ final class ReplayedRows {
     }
 
     synchronized void judge(Report report, boolean toPresent) {
-        int missing = events - replayed.get(0, events).cardinality();
+        int missing = events - replayed.get(0, end).cardinality();
         long stale =
                 rows.values().stream().filter(row -> row.kept != row.newest).count();
         report.put("missing", missing);
