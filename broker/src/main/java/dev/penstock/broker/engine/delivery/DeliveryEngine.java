@@ -328,7 +328,7 @@ final class DeliveryEngine {
 
     private void proposed(Round round) {
         round.group().proposed(round.served());
-        if (round.group().outlook() == Outlook.BACKLOG) {
+        if (round.group().hasWorkLeft()) {
             returning.forget(round.group().name);
         } else if (!round.served().isEmpty()) {
             returning.proposed(round.group().name, round.state().streamId(), round.plannedNanos());

@@ -93,6 +93,11 @@ final class WaitingGroup {
         return outlook;
     }
 
+    /** Whether its next receive will get messages at once. A source that paused for the group would then pause in vain. */
+    boolean hasWorkLeft() {
+        return outlook == Outlook.BACKLOG || (cursor != null && cursor.ready.replay.hasMessages());
+    }
+
     /** Returns null before the first plan, and after a plan that did not find the group. */
     @Nullable
     ReadCursor cursor() {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.delivery;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.base.ports.CommandSubmitter.SubmitFailed;
@@ -12,12 +13,16 @@ import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.ReplayCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Clock;
@@ -237,6 +242,29 @@ class AppendGrantsTest {
             turns();
             assertThat(source.expectsGroups(batch.streamId())).isFalse();
         }
+    }
+
+    /** Such a group returns quickly, but never waits for the batch, so each batch would wait as long as it may. */
+    @Test
+    void shouldNotHaveTheSourceWaitForAGroupWithAReplay() {
+        var source = stepped.service().delivery().sourceLog();
+        assertThat(waitIn("a")).isNotDone();
+        assertThat(append(events.next(Events.ORDERS, "{}", "{}", "{}"))).isCompleted();
+        GroupState group = stepped.service().describe("a").group();
+        StartPosition any = new StartPosition.AtOffset(0);
+        log.submit(List.of(new ReplayCommand.BeginReplay(
+                group.id(), group.generation(), new Replay.Request(any, any, "", Replay.Way.RANGE_ONLY, false), 0, 3)));
+        long id = log.appliedIndex();
+        log.submit(List.of(new ReplayCommand.PlanReplay(group.id(), id, 0, 3, 0, 3, 0)));
+        long version = stepped.service().describe("a").group().planVersion();
+        log.submit(List.of(new ReplayCommand.FeedReplay(
+                group.id(), id, version, 0, 3, new long[] {0, 1, 2}, nCopies(3, KeyOrder.NONE), false)));
+
+        CompletableFuture<ReceiveResult> replayed = stepped.service().receive(request("a"));
+        turns();
+
+        assertThat(offsets(replayed)).containsExactly(0L, 1L, 2L);
+        assertThat(source.expectsGroups(group.streamId())).isFalse();
     }
 
     private static ReceiveRequest request(String group) {
