@@ -13,7 +13,7 @@ final class ReplayPace {
     private static final int MAX_ALLOWANCE = 1_000;
 
     /** A message may take this much longer than one that does not wait. The factor covers handlers whose times vary. */
-    private static final double SLACK_MILLIS = 8;
+    private static final double SLACK_MILLIS = 5;
 
     private static final double SLACK_FACTOR = 1.25;
 
@@ -23,8 +23,8 @@ final class ReplayPace {
     /** The time without waiting is a mean too. The lowest time would make every busy machine look like a queue. */
     private static final int TRIPS_PER_PROBE = 20;
 
-    /** After this many adjustments that time is measured again, with a quarter of the allowance, because handlers change. */
-    private static final int ADJUSTMENTS_PER_PROBE = 50;
+    /** After this many adjustments that time is measured again, because handlers change and a new leader is slow at first. */
+    private static final int ADJUSTMENTS_PER_PROBE = 25;
 
     /** A lease that is older than this, and far older than the usual ones, is of a message that has failed without a word. */
     private static final long MIN_STALE_MILLIS = 2_000;
@@ -42,8 +42,9 @@ final class ReplayPace {
     private long sumMillis;
     private int samples;
 
+    /** A probe has one message out. With more it would measure the queue of the last probe's allowance, and the time would creep up. */
     int allowance() {
-        return (int) allowance;
+        return isProbing && (earlier == 0 || adjustments > 0) ? 1 : (int) allowance;
     }
 
     long staleMillis() {
@@ -59,7 +60,6 @@ final class ReplayPace {
     void settledAfter(long millis) {
         if (earlier > 0) {
             earlier--;
-            allowance = earlier == 0 && adjustments == 0 ? 1 : allowance;
             return;
         }
         sumMillis += millis;
@@ -73,11 +73,15 @@ final class ReplayPace {
 
     private void adjust(double meanMillis) {
         lastMeanMillis = (long) meanMillis;
-        baseMillis = isProbing ? meanMillis : baseMillis;
-        isProbing = ++adjustments % ADJUSTMENTS_PER_PROBE == 0;
         if (isProbing) {
+            baseMillis = meanMillis;
+            allowance = adjustments++ == 0 ? 1 : allowance;
+            isProbing = false;
+            return;
+        }
+        if (++adjustments % ADJUSTMENTS_PER_PROBE == 0) {
             earlier = allowance();
-            allowance = Math.max(1, allowance / 4);
+            isProbing = true;
             return;
         }
         double factor = (SLACK_FACTOR * baseMillis + SLACK_MILLIS) / Math.max(1, meanMillis);
