@@ -252,19 +252,23 @@ class AppendGrantsTest {
         assertThat(append(events.next(Events.ORDERS, "{}", "{}", "{}"))).isCompleted();
         GroupState group = stepped.service().describe("a").group();
         StartPosition any = new StartPosition.AtOffset(0);
-        log.submit(List.of(new ReplayCommand.BeginReplay(
-                group.id(), group.generation(), new Replay.Request(any, any, "", Replay.Way.RANGE_ONLY, false), 0, 3)));
+        apply(new ReplayCommand.BeginReplay(
+                group.id(), group.generation(), new Replay.Request(any, any, "", Replay.Way.RANGE_ONLY, false), 0, 3));
         long id = log.appliedIndex();
-        log.submit(List.of(new ReplayCommand.PlanReplay(group.id(), id, 0, 3, 0, 3, 0)));
+        apply(new ReplayCommand.PlanReplay(group.id(), id, 0, 3, 0, 3, 0));
         long version = stepped.service().describe("a").group().planVersion();
-        log.submit(List.of(new ReplayCommand.FeedReplay(
-                group.id(), id, version, 0, 3, new long[] {0, 1, 2}, nCopies(3, KeyOrder.NONE), false)));
+        apply(new ReplayCommand.FeedReplay(
+                group.id(), id, version, 0, 3, new long[] {0, 1, 2}, nCopies(3, KeyOrder.NONE), false));
 
         CompletableFuture<ReceiveResult> replayed = stepped.service().receive(request("a"));
         turns();
 
         assertThat(offsets(replayed)).containsExactly(0L, 1L, 2L);
         assertThat(source.expectsGroups(group.streamId())).isFalse();
+    }
+
+    private void apply(Command command) {
+        assertThat(log.submit(List.of(command)).join().replies()).hasOnlyElementsOfType(Reply.ReplayChanged.class);
     }
 
     private static ReceiveRequest request(String group) {
