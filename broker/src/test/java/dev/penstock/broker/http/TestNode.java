@@ -371,7 +371,10 @@ public final class TestNode implements AutoCloseable {
                                 ? running
                                 : new SinkApi(service, backfills, sinks.service, sinks.stored, readers, main))
                 .routes());
-        routes.addAll(sinks.readingRoutes(service, groups.runsSinks ? webhooks.log : stored, waits, counters, readers));
+        routes.addAll(
+                groups.runsSinks
+                        ? webhooks.served.readingRoutes(service, webhooks.log, waits, counters, readers)
+                        : sinks.readingRoutes(service, stored, waits, counters, readers));
         WrongNames wrongNames = new WrongNames(service.appliedState(), readers);
         routes.addAll(SqsRoutes.of(
                 service,
