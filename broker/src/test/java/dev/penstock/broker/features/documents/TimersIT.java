@@ -249,8 +249,8 @@ class TimersIT {
         publish("mails (id int primary key, login text)");
         cluster.postgres().execute("insert into logins values ('Bob')");
 
-        assertThat(run("timers add expiry --table logins --due at").err()).contains("key_spelling");
-        assertThat(run("timers add expiry --table logins --due at --accept key_spelling")
+        assertThat(run("timers add logout --table logins --due at").err()).contains("key_spelling");
+        assertThat(run("timers add logout --table logins --due at --accept key_spelling")
                         .exitCode())
                 .isZero();
         String join = "{'name':'joined','root':'mails','with':['logins on login = name']}".replace('\'', '"');
@@ -271,7 +271,7 @@ class TimersIT {
         cluster.client().ack("accounts", List.of(first.receipt()));
         assertThat(next("accounts")).hasSize(1);
         cluster.send(0, "DELETE", "/v1/documents/accounts", "");
-        cluster.send(0, "DELETE", "/v1/timers/expiry", "");
+        cluster.send(0, "DELETE", "/v1/timers/logout", "");
     }
 
     @Test
