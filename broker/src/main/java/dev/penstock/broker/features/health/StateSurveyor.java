@@ -147,16 +147,17 @@ public final class StateSurveyor {
             Map<String, BackfillState> newest = new TreeMap<>();
             for (BackfillState one : view.backfills(stream.id())) {
                 String table = TableName.text(one.schema(), one.table());
-                newest.put(table, one);
+                // A backfill that a sink takes for itself has the sink's alert, and makes up for no other.
+                if (!CopyRecords.answersFor(view, one) && !Answers.answersFor(view, one)) {
+                    newest.put(table, one);
+                }
                 leader.backfillWaits()
                         .apply(stream.name(), one)
                         .ifPresent(wait -> failed.add(new StateSurvey.FailedBackfill(
                                 stream.name(), table, wait.cause(), 0, Optional.of(wait.kind()))));
             }
             newest.forEach((table, one) -> {
-                if (one.phase() == BackfillState.Phase.FAILED
-                        && !CopyRecords.answersFor(view, one)
-                        && !Answers.answersFor(view, one)) {
+                if (one.phase() == BackfillState.Phase.FAILED) {
                     failed.add(new StateSurvey.FailedBackfill(
                             stream.name(),
                             table,

@@ -53,8 +53,12 @@ class ArchiveAnswersIT {
 
             assertOneBackfillThroughACrash();
             assertAlertsNameTheCure();
+            failABackfillOfAnotherGroup();
             assertMigrationsAreFollowed();
             assertExpiredFilesAreReplaced();
+            assertThat(alerts())
+                    .as("the archive's later backfills did not reach that group")
+                    .contains("backfill_failed");
             assertItCanBeTurnedOff();
         } finally {
             cluster.startStopped();
@@ -107,6 +111,13 @@ class ArchiveAnswersIT {
 
         penstock("groups", "update", "lake", "--accept", "unanswered_tables");
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(alerts()).doesNotContain("archive_unanswered"));
+    }
+
+    private void failABackfillOfAnotherGroup() throws Exception {
+        client.createGroup(GroupSpec.named("unfilled").on(SOURCE).ofTables(List.of("public.small")));
+        String backfill = "{'table':'public.small','group':'unfilled','where':'1 / (id - 1) > 0'}".replace('\'', '"');
+        cluster.send(cluster.electedLeader(), "POST", "/v1/sources/" + SOURCE + "/backfills", backfill);
+        awaitAlert("backfill_failed");
     }
 
     private void assertMigrationsAreFollowed() throws Exception {
