@@ -19,6 +19,8 @@ import java.util.function.Consumer;
  * @param around wraps each call of the handler, for example in a span
  * @param awaitDeletedGroup whether a consumer whose group is deleted waits until it exists again, and does not end. A group that is missing
  *     at the start always ends it
+ * @param stopTimeout the time that running handlers get at a stop before they are interrupted; zero to 24 days
+ * @param onGroup called with the settings of the group whenever the consumer has found it, before it receives. What it throws ends the consumer
  */
 public record ConsumeOptions(
         int concurrency,
@@ -28,7 +30,9 @@ public record ConsumeOptions(
         Consumer<Message> onLost,
         Duration timeout,
         Around around,
-        boolean awaitDeletedGroup) {
+        boolean awaitDeletedGroup,
+        Duration stopTimeout,
+        Consumer<GroupInfo> onGroup) {
 
     static final int MAX_BATCH = 1_000;
     static final System.Logger LOG = System.getLogger(ConsumeOptions.class.getPackageName());
@@ -37,6 +41,9 @@ public record ConsumeOptions(
     private static final Consumer<PenstockException> NO_OBSERVER = fault -> {};
 
     private static final Duration MAX_TIMEOUT = Duration.ofDays(24);
+
+    /** Less than the 10 seconds after which container runtimes kill a process that they have asked to stop. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
 
     public ConsumeOptions {
         if (concurrency < 1) {
@@ -48,12 +55,24 @@ public record ConsumeOptions(
         if (!timeout.isZero() && (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0)) {
             throw new IllegalArgumentException("expected a timeout of 1 ms to 24 days, or zero, but got " + timeout);
         }
+        if (stopTimeout.isNegative() || stopTimeout.compareTo(MAX_TIMEOUT) > 0) {
+            throw new IllegalArgumentException("expected a stop timeout of zero to 24 days, but got " + stopTimeout);
+        }
     }
 
     /** Handles one message at a time, without a time limit. */
     public static ConsumeOptions defaults() {
         return new ConsumeOptions(
-                1, MAX_BATCH, ConsumeOptions::log, NO_OBSERVER, message -> {}, Duration.ZERO, Around.NOTHING, false);
+                1,
+                MAX_BATCH,
+                ConsumeOptions::log,
+                NO_OBSERVER,
+                message -> {},
+                Duration.ZERO,
+                Around.NOTHING,
+                false,
+                STOP_TIMEOUT,
+                group -> {});
     }
 
     private static void log(Throwable error, Message message) {
@@ -69,34 +88,97 @@ public record ConsumeOptions(
     }
 
     public ConsumeOptions concurrency(int messages) {
-        return new ConsumeOptions(messages, batch, onError, onRetry, onLost, timeout, around, awaitDeletedGroup);
+        return new ConsumeOptions(
+                messages, batch, onError, onRetry, onLost, timeout, around, awaitDeletedGroup, stopTimeout, onGroup);
     }
 
     public ConsumeOptions batch(int messages) {
-        return new ConsumeOptions(concurrency, messages, onError, onRetry, onLost, timeout, around, awaitDeletedGroup);
+        return new ConsumeOptions(
+                concurrency,
+                messages,
+                onError,
+                onRetry,
+                onLost,
+                timeout,
+                around,
+                awaitDeletedGroup,
+                stopTimeout,
+                onGroup);
     }
 
     public ConsumeOptions onError(BiConsumer<Throwable, Message> observer) {
-        return new ConsumeOptions(concurrency, batch, observer, onRetry, onLost, timeout, around, awaitDeletedGroup);
+        return new ConsumeOptions(
+                concurrency,
+                batch,
+                observer,
+                onRetry,
+                onLost,
+                timeout,
+                around,
+                awaitDeletedGroup,
+                stopTimeout,
+                onGroup);
     }
 
     public ConsumeOptions onRetry(Consumer<PenstockException> observer) {
-        return new ConsumeOptions(concurrency, batch, onError, observer, onLost, timeout, around, awaitDeletedGroup);
+        return new ConsumeOptions(
+                concurrency,
+                batch,
+                onError,
+                observer,
+                onLost,
+                timeout,
+                around,
+                awaitDeletedGroup,
+                stopTimeout,
+                onGroup);
     }
 
     public ConsumeOptions onLost(Consumer<Message> observer) {
-        return new ConsumeOptions(concurrency, batch, onError, onRetry, observer, timeout, around, awaitDeletedGroup);
+        return new ConsumeOptions(
+                concurrency,
+                batch,
+                onError,
+                onRetry,
+                observer,
+                timeout,
+                around,
+                awaitDeletedGroup,
+                stopTimeout,
+                onGroup);
     }
 
     public ConsumeOptions timeout(Duration limit) {
-        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, limit, around, awaitDeletedGroup);
+        return new ConsumeOptions(
+                concurrency, batch, onError, onRetry, onLost, limit, around, awaitDeletedGroup, stopTimeout, onGroup);
     }
 
     public ConsumeOptions around(Around wrapper) {
-        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, timeout, wrapper, awaitDeletedGroup);
+        return new ConsumeOptions(
+                concurrency,
+                batch,
+                onError,
+                onRetry,
+                onLost,
+                timeout,
+                wrapper,
+                awaitDeletedGroup,
+                stopTimeout,
+                onGroup);
     }
 
     public ConsumeOptions awaitDeletedGroup(boolean awaits) {
-        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, timeout, around, awaits);
+        return new ConsumeOptions(
+                concurrency, batch, onError, onRetry, onLost, timeout, around, awaits, stopTimeout, onGroup);
+    }
+
+    public ConsumeOptions stopTimeout(Duration limit) {
+        return new ConsumeOptions(
+                concurrency, batch, onError, onRetry, onLost, timeout, around, awaitDeletedGroup, limit, onGroup);
+    }
+
+    public ConsumeOptions onGroup(Consumer<GroupInfo> check) {
+        return new ConsumeOptions(
+                concurrency, batch, onError, onRetry, onLost, timeout, around, awaitDeletedGroup, stopTimeout, check);
     }
 }

@@ -33,12 +33,15 @@ final class ConsumerHealth {
 
     /** Returns retries whose faults and responses change the state. */
     Retries retries(Consumer<PenstockException> onRetry) {
-        return new Retries(
-                fault -> {
-                    failed(fault);
-                    onRetry.accept(fault);
-                },
-                this::answered);
+        return new Retries(observing(onRetry), this::answered);
+    }
+
+    /** Returns an observer of faults that first changes the state. */
+    Consumer<PenstockException> observing(Consumer<PenstockException> onRetry) {
+        return fault -> {
+            failed(fault);
+            onRetry.accept(fault);
+        };
     }
 
     ConsumerState state() {

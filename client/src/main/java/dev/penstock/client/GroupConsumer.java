@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the messages of a group until it is stopped. It holds only what it can begin soon, and extends these leases. After a stop
- * it begins nothing, and interrupts the handlers that take longer than 8 seconds. Can be run once.
+ * it begins nothing, and interrupts the handlers that take longer than {@link ConsumeOptions#stopTimeout()}. Can be run once.
  */
 public final class GroupConsumer implements Runnable, AutoCloseable {
 
@@ -38,7 +38,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         this.handler = handler;
         this.options = options;
         this.health = new ConsumerHealth(group, options.logsFaults(), Instant::now, ConsumeOptions.LOG::log);
-        this.retries = health.retries(options.onRetry());
+        this.retries = new Retries(health.observing(options.onRetry()));
     }
 
     /**
@@ -75,6 +75,8 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     }
 
     private void work(GroupInfo settings) {
+        options.onGroup().accept(settings);
+        health.answered();
         GroupWork work = new GroupWork(client, connect, group, handler, options, health, nanoTime);
         current = work;
         // A stop that came before the last line has not seen this work.

@@ -18,9 +18,6 @@ final class GroupWork {
     /** Time that a receive waits for messages. */
     private static final Duration WAIT = Duration.ofSeconds(20);
 
-    /** Less than the 10 seconds after which container runtimes kill a process that they have asked to stop. */
-    private static final long FINISH_SECONDS = 8;
-
     /** For groups with a visibility timeout of 0. */
     private static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
 
@@ -107,7 +104,7 @@ final class GroupWork {
         lastDeliveries.close();
         leases.releaseWaiting(0);
         interrupted |= isInterruptedIn(() -> {
-            long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(FINISH_SECONDS);
+            long endNanos = System.nanoTime() + options.stopTimeout().toNanos();
             while (!workers.awaitEnd(WATCH_NANOS) && endNanos - System.nanoTime() > 0) {
                 workers.watch();
             }

@@ -85,6 +85,20 @@ class ConsumerStateTest {
     }
 
     @Test
+    void shouldEndBeforeItRunsOrReceivesIfTheCheckOfItsGroupThrows() {
+        node.responses(200, GROUP);
+        create(ConsumeOptions.defaults().onGroup(group -> {
+            throw new IllegalStateException(
+                    group.visibilityTimeout() + " " + consumer.state().phase());
+        }));
+
+        assertThatThrownBy(consumer::run).hasMessage("30s STARTING");
+
+        assertThat(consumer.state().phase()).isEqualTo(Phase.ENDED);
+        assertThat(node.asked()).hasSize(1);
+    }
+
+    @Test
     void shouldNotAwaitAGroupThatItHasNeverFound() throws Exception {
         node.responses(404, UNKNOWN);
         create(ConsumeOptions.defaults().awaitDeletedGroup(true));

@@ -310,6 +310,26 @@ class GroupConsumerTest {
     }
 
     @Test
+    void shouldInterruptAHandlerAndReleaseItsMessageAfterTheStopTimeout() throws Exception {
+        group(1, "30s");
+        CountDownLatch working = new CountDownLatch(1);
+        GroupConsumer consumer = consumer(
+                message -> {
+                    working.countDown();
+                    // With the default timeout, this handler would finish.
+                    boolean unused = new CountDownLatch(1).await(7, TimeUnit.SECONDS);
+                },
+                ConsumeOptions.defaults().stopTimeout(Duration.ZERO));
+        new Thread(consumer).start();
+        working.await();
+
+        consumer.close();
+
+        assertThat(asked("release")).singleElement().asString().contains("r1");
+        assertThat(asked("ack")).isEmpty();
+    }
+
+    @Test
     void shouldGoOnAfterAHandlerThatLeavesItsThreadInterrupted() throws Exception {
         // given
         group(1, "30s");
