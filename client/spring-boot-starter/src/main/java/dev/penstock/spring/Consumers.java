@@ -1,12 +1,21 @@
 package dev.penstock.spring;
 
+import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.ConsumerState;
 import dev.penstock.client.GroupConsumer;
+import dev.penstock.client.GroupInfo;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.context.ApplicationEventPublisher;
@@ -18,52 +27,90 @@ import org.springframework.context.SmartLifecycle;
  */
 final class Consumers implements SmartLifecycle {
 
-    private final PenstockClient client;
-    private final Listeners listeners;
+    private static final Log LOG = LogFactory.getLog(Consumers.class);
+
+    /** What follows when a consumer of a running application has ended for a lasting fault. */
+    interface Exit {
+        void after(String group);
+    }
+
+    private final Supplier<PenstockClient> client;
     private final ApplicationEventPublisher events;
-    private final boolean isEnabled;
-    private volatile Map<String, GroupConsumer> byGroup = Map.of();
+    private final Exit exit;
+    private final Map<String, GroupConsumer> byGroup = new ConcurrentSkipListMap<>();
+
+    /** Guarded by this, as is {@link #isOpen}. */
+    private final List<Runnable> starts = new ArrayList<>();
+
+    /** Whether a listener that is added begins at once. */
+    private boolean isOpen;
+
     private volatile boolean isRunning;
 
-    Consumers(PenstockClient client, Listeners listeners, ApplicationEventPublisher events, boolean isEnabled) {
+    Consumers(Supplier<PenstockClient> client, ApplicationEventPublisher events, Exit exit) {
         this.client = client;
-        this.listeners = listeners;
         this.events = events;
-        this.isEnabled = isEnabled;
+        this.exit = exit;
+    }
+
+    void add(Listener listener) {
+        // Spring may take its own lock to create the client, so this one must not be held.
+        PenstockClient found = client.get();
+        synchronized (this) {
+            starts.add(() -> run(found, listener));
+            if (isOpen) {
+                run(found, listener);
+            }
+        }
     }
 
     /** Throws if a consumer ends at its first request. A cluster that is away does not keep the application from starting. */
     @Override
     public void start() {
-        Map<String, GroupConsumer> started = new TreeMap<>();
-        if (isEnabled) {
-            listeners.byGroup().forEach((group, listener) -> started.put(group, run(listener)));
+        synchronized (this) {
+            isOpen = true;
+            starts.forEach(Runnable::run);
         }
-        byGroup = started;
         try {
-            started.forEach(this::awaitStart);
+            byGroup.forEach(this::awaitStart);
+            isRunning = true;
+            // One that has ended during the wait for another has caused no exit.
+            byGroup.forEach(this::awaitStart);
         } catch (RuntimeException e) {
             stop();
             throw e;
         }
-        isRunning = true;
     }
 
-    private GroupConsumer run(Listener listener) {
-        GroupConsumer consumer = client.consumer(listener.group(), listener.handler(), listener.options());
-        Thread thread = new Thread(consumer, "penstock-" + listener.group());
-        thread.setDaemon(false);
-        thread.setUncaughtExceptionHandler(this::ended);
-        thread.start();
-        return consumer;
+    private void run(PenstockClient found, Listener listener) {
+        ConsumeOptions options = listener.options();
+        Consumer<GroupInfo> check = group -> {
+            listener.check(group);
+            options.onGroup().accept(group);
+            LOG.info(listener.name() + " consumes the group '" + listener.group() + "' with a concurrency of "
+                    + options.concurrency());
+        };
+        GroupConsumer consumer = found.consumer(listener.group(), listener.handler(), options.onGroup(check));
+        byGroup.put(listener.group(), consumer);
+        Thread.ofPlatform()
+                .name("penstock-" + listener.group())
+                .daemon(false)
+                .uncaughtExceptionHandler((_, cause) -> ended(listener.group(), cause))
+                .start(consumer);
     }
 
-    private void ended(Thread thread, Throwable cause) {
+    private void ended(String group, Throwable cause) {
         // The client has logged all that there is to say of a refused request.
         if (!(cause instanceof PenstockException)) {
-            thread.getThreadGroup().uncaughtException(thread, cause);
+            LOG.error("the consumer of the group '" + group + "' has ended", cause);
         }
-        AvailabilityChangeEvent.publish(events, cause, LivenessState.BROKEN);
+        try {
+            AvailabilityChangeEvent.publish(events, cause, LivenessState.BROKEN);
+        } finally {
+            if (isRunning) {
+                exit.after(group);
+            }
+        }
     }
 
     private void awaitStart(String group, GroupConsumer consumer) {
@@ -83,9 +130,12 @@ final class Consumers implements SmartLifecycle {
     /** Stops all before it waits for one, so that their times to finish do not add up. */
     @Override
     public void stop() {
+        synchronized (this) {
+            isOpen = false;
+        }
+        isRunning = false;
         byGroup.values().forEach(GroupConsumer::stop);
         byGroup.values().forEach(GroupConsumer::close);
-        isRunning = false;
     }
 
     @Override

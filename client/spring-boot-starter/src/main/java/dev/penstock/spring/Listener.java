@@ -2,22 +2,29 @@ package dev.penstock.spring;
 
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Event;
+import dev.penstock.client.GroupInfo;
 import dev.penstock.client.Message;
 import dev.penstock.client.MessageHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
 
 /** An annotated method, as the handler of its group. Immutable. */
-record Listener(String group, ConsumeOptions options, MessageHandler handler, Method method) {
+record Listener(String group, Actions actions, ConsumeOptions options, MessageHandler handler, Method method) {
+
+    /** A parameter of any other type gets the row. */
+    private static final Set<Class<?>> EVENT_TYPES = Set.of(Event.class, Message.class);
 
     /**
      * Throws {@link IllegalStateException} if the method cannot be a handler.
@@ -34,15 +41,27 @@ record Listener(String group, ConsumeOptions options, MessageHandler handler, Me
             check(method, AopUtils.getTargetClass(bean));
             String group = placeholders.apply(annotation.value());
             require(!group.isBlank(), "expected the name of a group, but it is empty");
+            Actions actions = actionsOf(method, annotation, placeholders);
             return new Listener(
-                    group, with(options, placeholders.apply(annotation.concurrency())), handler(bean, method), method);
-        } catch (IllegalArgumentException e) {
+                    group,
+                    actions,
+                    with(options, placeholders.apply(annotation.concurrency())),
+                    handler(bean, method, actions),
+                    method);
+        } catch (IllegalArgumentException | IllegalStateException e) {
             throw new IllegalStateException(nameOf(method) + " cannot be used: " + e.getMessage(), e);
         }
     }
 
     String name() {
         return nameOf(method);
+    }
+
+    /** Throws {@link IllegalStateException} if the group can deliver what the method does not take. */
+    void check(GroupInfo settings) {
+        actions.mismatch(settings).ifPresent(reason -> {
+            throw new IllegalStateException(name() + " " + reason);
+        });
     }
 
     private static String nameOf(Method method) {
@@ -65,39 +84,61 @@ record Listener(String group, ConsumeOptions options, MessageHandler handler, Me
         return concurrency.isEmpty() ? options : options.concurrency(Integer.parseInt(concurrency));
     }
 
-    private static MessageHandler handler(Object bean, Method method) {
-        List<Function<Message, Object>> arguments = new ArrayList<>();
-        for (Class<?> type : method.getParameterTypes()) {
-            arguments.add(argument(type));
-        }
+    private static Actions actionsOf(Method method, PenstockListener annotation, UnaryOperator<String> placeholders) {
+        List<String> named = Stream.of(annotation.actions())
+                .flatMap(text -> Stream.of(placeholders.apply(text).split(",", -1)))
+                .map(String::strip)
+                .toList();
+        List<Class<?>> types = List.of(method.getParameterTypes());
+        return Actions.of(named, !EVENT_TYPES.containsAll(types), types.stream().anyMatch(EVENT_TYPES::contains));
+    }
+
+    private static MessageHandler handler(Object bean, Method method, Actions actions) {
+        List<Function<Message, Object>> arguments = IntStream.range(0, method.getParameterCount())
+                .mapToObj(index -> argument(new MethodParameter(method, index)))
+                .toList();
         Method callable = AopUtils.selectInvocableMethod(method, bean.getClass());
         callable.setAccessible(true);
         return message -> {
-            try {
-                callable.invoke(
-                        bean, arguments.stream().map(one -> one.apply(message)).toArray());
-            } catch (InvocationTargetException e) {
-                if (e.getCause() instanceof Error error) {
-                    throw error;
-                }
-                throw e.getCause() instanceof Exception failure ? failure : e;
-            }
+            actions.refusal(message.event()).ifPresent(reason -> {
+                throw new IllegalStateException(nameOf(method) + " " + reason);
+            });
+            invoke(
+                    bean,
+                    callable,
+                    arguments.stream().map(one -> one.apply(message)).toArray());
         };
     }
 
-    private static Function<Message, Object> argument(Class<?> type) {
-        if (type == Message.class) {
+    private static void invoke(Object bean, Method method, Object[] arguments) throws Exception {
+        try {
+            method.invoke(bean, arguments);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof Exception failure ? failure : e;
+        }
+    }
+
+    private static Function<Message, Object> argument(MethodParameter parameter) {
+        if (parameter.getParameterType() == Message.class) {
             return message -> message;
         }
-        if (type == Event.class) {
+        if (parameter.getParameterType() == Event.class) {
             return Message::event;
         }
+        return row(parameter).compose(Message::event);
+    }
+
+    private static Function<Event, Object> row(MethodParameter parameter) {
+        Class<?> type = parameter.getParameterType();
         require(
                 type.isRecord(),
                 "expected a record for the row, or the Event or Message of dev.penstock.client, but a parameter is a "
                         + type.getName());
         Class<? extends Record> row = type.asSubclass(Record.class);
-        return message -> message.event().row(row);
+        return event -> event.row(row);
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -14,12 +14,16 @@ record PenstockProperties(
         @DefaultValue("") String caFile,
         @DefaultValue("true") boolean consume) {
 
+    boolean hasCluster() {
+        return !url.isEmpty() && !token.isBlank();
+    }
+
     PenstockClient client() {
-        if (url.isEmpty() || token.isBlank()) {
+        if (!hasCluster()) {
             throw new IllegalStateException(
                     "expected the properties penstock.url and penstock.token, or the variables PENSTOCK_URL and"
                             + " PENSTOCK_TOKEN, but the " + (url.isEmpty() ? "URL" : "token")
-                            + " is not set; a test gets both from @WithThrowawayNode");
+                            + " is not set; a test gets both from @WithThrowawayNode, and penstock.enabled=false turns the starter off");
         }
         return PenstockClient.fromEnvironment(
                 Map.of("PENSTOCK_URL", String.join(",", url), "PENSTOCK_TOKEN", token, "PENSTOCK_CA_FILE", caFile));

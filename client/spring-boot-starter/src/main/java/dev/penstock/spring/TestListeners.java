@@ -15,7 +15,8 @@ public final class TestListeners {
         this.listeners = listeners;
     }
 
-    /** Calls the group's method on this thread for each message that is committed or due, and returns the messages. It throws what the method throws. */
+    /** Calls the group's method on this thread for each message that is committed or due, and returns the messages. It throws what the method throws,
+     * and fails as the start of the application would if the method does not take the actions of the group. */
     public List<Message> drain(String group) throws Exception {
         return drain(group, true);
     }
@@ -28,6 +29,7 @@ public final class TestListeners {
                     "expected a @PenstockListener for the group '" + group + "', but the application has them for "
                             + listeners.byGroup().keySet());
         }
+        listener.check(node.client().group(group));
         return node.drain(group, listener.handler(), listener.options().around(), requireCommit);
     }
 }

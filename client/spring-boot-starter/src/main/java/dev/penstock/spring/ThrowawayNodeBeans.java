@@ -3,9 +3,12 @@ package dev.penstock.spring;
 import dev.penstock.client.ThrowawayNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -19,19 +22,32 @@ final class ThrowawayNodeBeans {
     /** Hibernate can create the tables, although Spring does not count it as an initializer of the database. */
     private static final String JPA = "entityManagerFactory";
 
+    @ConfigurationProperties(Settings.PREFIX)
+    record Settings(
+            @DefaultValue("resources.yaml") String resources,
+            @DefaultValue("") String databaseUrl,
+            @DefaultValue List<String> options) {
+
+        static final String PREFIX = "penstock.test";
+
+        /** The other components can have passwords. */
+        @Override
+        public String toString() {
+            return "Settings[" + resources + "]";
+        }
+    }
+
     @Bean
     @DependsOnDatabaseInitialization
     ThrowawayNode penstockNode(BeanFactory beans, Environment environment) throws IOException, InterruptedException {
         if (beans.containsBean(JPA)) {
             Object unused = beans.getBean(JPA);
         }
-        String url = environment.getProperty("penstock.test.database-url");
+        Settings settings = Binder.get(environment).bindOrCreate(Settings.PREFIX, Settings.class);
         return ThrowawayNode.start(
-                url != null ? url : urlOf(beans.getBean(DataSource.class)),
-                Path.of(environment.getProperty("penstock.test.resources", "resources.yaml")),
-                Binder.get(environment)
-                        .bind("penstock.test.options", String[].class)
-                        .orElse(new String[0]));
+                settings.databaseUrl().isEmpty() ? urlOf(beans.getBean(DataSource.class)) : settings.databaseUrl(),
+                Path.of(settings.resources()),
+                settings.options().toArray(String[]::new));
     }
 
     private static String urlOf(DataSource pool) {

@@ -8,6 +8,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.context.annotation.Import;
+import org.springframework.test.context.TestPropertySource;
 
 /**
  * Gives a {@code @SpringBootTest} a {@link dev.penstock.client.ThrowawayNode} on its database, and resets it before each test. No consumer runs:
@@ -18,5 +19,6 @@ import org.springframework.context.annotation.Import;
 @Documented
 @Inherited
 @Import(ThrowawayNodeBeans.class)
+@TestPropertySource(properties = "penstock.enabled=true")
 @ExtendWith(ResetBeforeEach.class)
 public @interface WithThrowawayNode {}

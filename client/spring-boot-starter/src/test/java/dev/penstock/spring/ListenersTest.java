@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Event;
 import dev.penstock.client.Message;
+import dev.penstock.client.PenstockClient;
 import dev.penstock.client.SampleMessage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +36,8 @@ class ListenersTest {
             throw new IOException("refused");
         }
     }
+
+    static class Plain {}
 
     static class Text {
         @PenstockListener("a")
@@ -68,6 +73,25 @@ class ListenersTest {
 
         @PenstockListener("a")
         void handle(Event event) {}
+    }
+
+    static class Unknown {
+        @PenstockListener(value = "a", actions = "upsert")
+        void handle(Order order) {}
+    }
+
+    static class Blind {
+        @PenstockListener(
+                value = "a",
+                actions = {"insert", "delete"})
+        void handle(Order order) {}
+    }
+
+    static class Rowless {
+        @PenstockListener(
+                value = "a",
+                actions = {"insert", "truncate"})
+        void handle(Order order, Event event) {}
     }
 
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
@@ -115,6 +139,9 @@ class ListenersTest {
         "Later, a void method",
         "Elsewhere, without @Async",
         "Many, got 'many'",
+        "Unknown, got 'upsert'",
+        "Blind, a parameter for the Event too",
+        "Rowless, a truncate has none",
         "Twice, one handler for the group 'a'"
     })
     void shouldNotStartWithAMethodThatCannotBeAHandler(String bean, String reason) throws Exception {
@@ -130,6 +157,53 @@ class ListenersTest {
         "penstock.ca-file, missing.crt, missing.crt"
     })
     void shouldNotStartWithABadProperty(String name, String value, String reason) {
-        assertThatThrownBy(() -> start(Good.class, Map.of(name, value))).hasStackTraceContaining(reason);
+        // On this thread the starter would see that a test starts it.
+        CompletableFuture<Void> started = CompletableFuture.runAsync(
+                () -> start(Good.class, Map.of(name, value, "penstock.consume", true)),
+                task -> new Thread(task).start());
+
+        assertThatThrownBy(started::join).hasStackTraceContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Good, penstock.consume, false", "Good, penstock.enabled, false", "Plain, penstock.consume, true"})
+    void shouldNeedNoUrlIfNothingConsumes(String bean, String name, String value) throws Exception {
+        Class<?> type = Class.forName(ListenersTest.class.getName() + "$" + bean);
+
+        CompletableFuture.runAsync(
+                        () -> start(type, Map.of("penstock.url", "", name, value)), task -> new Thread(task).start())
+                .join();
+
+        assertThat(context.getBeanNamesForType(PenstockClient.class)).hasSize(name.endsWith("enabled") ? 0 : 1);
+    }
+
+    @Test
+    void shouldLetATestWithoutAClusterStartTheApplication() {
+        start(Good.class, Map.of("penstock.token", "", "penstock.consume", true));
+
+        assertThat(context.getBean(Consumers.class).report().details()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({", PT30S", "60s, PT1M"})
+    void shouldGiveHandlersTheShutdownTimeoutOfBoot(@Nullable String timeout, Duration expected) {
+        start(Good.class, timeout == null ? Map.of() : Map.of("spring.lifecycle.timeout-per-shutdown-phase", timeout));
+
+        assertThat(context.getBean(Listeners.class).byGroup().values())
+                .extracting(listener -> listener.options().stopTimeout())
+                .containsExactly(expected);
+    }
+
+    @Test
+    void shouldNotPassADeleteToAMethodThatTakesARow() {
+        start(Good.class, Map.of());
+        Listener listener = context.getBean(Listeners.class).byGroup().get("invoices");
+        Message delete = SampleMessage.of("public.orders", Map.of("id", 7))
+                .action("delete")
+                .build();
+
+        assertThatThrownBy(() -> listener.handler().handle(delete)).hasMessageContaining("has the action delete");
+
+        assertThat(context.getBean(Good.class).seen).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupMessages;
+import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.local.process.Balancer;
 import dev.penstock.testkit.Checkout;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +65,17 @@ class SpringIT {
                     assertThat(json.writeValueAsString(event)).isEqualTo(event.toString());
                     assertThat(url).startsWith("http://127.0.0.1:");
                 }
+            }
+            """;
+
+    /** Knows nothing of Penstock. The build turns the starter off, to show that the other tests turn it on, and this one undoes that. */
+    private static final String OLD_TEST = """
+            package shop;
+
+            @org.springframework.boot.test.context.SpringBootTest(properties = "penstock.enabled=true", webEnvironment = org.springframework.boot.test.context.SpringBootTest.WebEnvironment.NONE)
+            class OldTest {
+                @org.junit.jupiter.api.Test
+                void starts() {}
             }
             """;
 
@@ -117,11 +130,18 @@ class SpringIT {
         Path invoices = page.project("The starter", "jdbc", "web", "actuator", "test");
         Path shipments = page.project("Spring Cloud AWS", "json");
         SpringPage.write(invoices.resolve("src/test/java/shop/RowsTest.java"), FURTHER_TEST.formatted(jackson));
+        SpringPage.write(invoices.resolve("src/test/java/shop/OldTest.java"), OLD_TEST);
+        SpringPage.write(
+                invoices.resolve("src/test/resources/config/application.properties"), "penstock.enabled=false");
 
-        assertThat(page.build(invoices, ofBuild())).contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(page.build(invoices, ofBuild()))
+                .contains(
+                        "Tests run: 5, Failures: 0, Errors: 0, Skipped: 0", "Invoices.write does not run in this test");
         assertThat(postgres.query("select slot_name from pg_replication_slots")).isEmpty();
         page.build(shipments, ofBuild());
 
+        postgres.execute(
+                "insert into orders values (-1, 7, 5), (-2, 7, 5)", "alter table orders replica identity full");
         cluster.addSource();
         penstock("init", "--nodes", "localhost", "--client-url", "https://localhost");
         Files.copy(directory.resolve("raft-ca.crt"), shipments.resolve("raft-ca.crt"));
@@ -130,22 +150,47 @@ class SpringIT {
             Map<String, String> variables = ofApplication(front.url());
             refuseToStartWithoutTheGroup(invoices, variables);
             penstock("apply", "-f", invoices.resolve("resources.yaml").toString());
+            refuseADeleteAndExitWithoutAKey(invoices, ofApplication(front.url()));
             followTheGroupAndStopUnderLoad(invoices, variables);
             listenThroughTheLossOfTheLeader(shipments, variables);
         }
     }
 
     private void refuseToStartWithoutTheGroup(Path project, Map<String, String> variables) throws Exception {
-        try (Application shop = Application.start(
+        try (Application shop = worker(project, variables)) {
+            shop.awaitExit(1);
+            assertThat(shop.printed()).contains("cannot consume the group 'invoices': 404 UNKNOWN_GROUP");
+        }
+    }
+
+    private void refuseADeleteAndExitWithoutAKey(Path project, Map<String, String> variables) throws Exception {
+        try (Application shop = worker(project, variables)) {
+            shop.runUntil(() -> shop.printed().contains("Started Invoices"));
+            assertThat(shop.printed()).contains("shop.Invoices.write consumes the group 'invoices'");
+
+            client.updateGroup("invoices", GroupUpdate.none().ofActions(List.of("insert", "delete")));
+            postgres.execute("delete from orders where id = -1");
+            shop.runUntil(() -> shop.printed().contains("the event has the action delete"));
+            assertThat(invoices()).isZero();
+
+            client.revokeKey(variables.get("AWS_ACCESS_KEY_ID"), false);
+            // This ends the receive that waits.
+            postgres.execute("delete from orders where id = -2");
+            shop.awaitExit(1);
+            assertThat(shop.printed()).contains("the application exits");
+        }
+        client.deleteGroup("invoices");
+        penstock("apply", "-f", project.resolve("resources.yaml").toString());
+    }
+
+    private static Application worker(Path project, Map<String, String> variables) throws IOException {
+        return Application.start(
                 project,
                 variables,
                 Application.JAVA,
                 "-jar",
                 "target/shop.jar",
-                "--spring.main.web-application-type=none")) {
-            shop.awaitExit(1);
-            assertThat(shop.printed()).contains("cannot consume the group 'invoices': 404 UNKNOWN_GROUP");
-        }
+                "--spring.main.web-application-type=none");
     }
 
     private void followTheGroupAndStopUnderLoad(Path project, Map<String, String> variables) throws Exception {
