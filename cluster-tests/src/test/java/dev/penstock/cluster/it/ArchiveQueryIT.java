@@ -136,6 +136,7 @@ class ArchiveQueryIT {
                 "insert into names values (1, 11, 12, 13, 14, 15, 16, 17, 18, 19), (2, 1, 2, 3, 4, 5, 6, 7, 8, 9)",
                 "alter publication penstock add table odd, names");
         startArchive();
+        changeAPartitionThatTheSourceNeverSees();
         backfillAll(List.of("public.odd", "public.names"));
         postgres.execute("update names set place = 0 where id = 2");
         long before = now();
@@ -160,7 +161,25 @@ class ArchiveQueryIT {
         assertThat(changes.lacks()).containsExactly("the publication leaves out deletes and truncates");
         assertThatThrownBy(() -> asOf(archive, "names", withoutDeletes))
                 .hasMessageContainingAll("leaves out deletes and truncates", "set its option publish");
+        assertThat(ArchivedItems.duckDb("select id from ("
+                        + DuckSql.changes(changes(archive, "gone"), target.toString()) + ") order by id;"))
+                .containsExactly("1", "2");
         assertThatOnlyACopyGetsTheBackfills();
+    }
+
+    /** The second row comes under the name of its partition, which has left the catalog when the source reads it. */
+    private void changeAPartitionThatTheSourceNeverSees() throws Exception {
+        postgres.execute(
+                "alter publication penstock set (publish_via_partition_root = true)",
+                "create table gone (id int primary key) partition by range (id)",
+                "create table gone_1 partition of gone default",
+                "alter publication penstock add table gone",
+                "insert into gone values (1)");
+        awaitLook();
+        postgres.execute("""
+                begin; alter publication penstock set (publish_via_partition_root = false);
+                insert into gone values (2); drop table gone; commit""");
+        awaitLook();
     }
 
     private void assertThatOnlyACopyGetsTheBackfills() throws Exception {

@@ -79,6 +79,29 @@ public final class TableNames {
                 .findFirst();
     }
 
+    /**
+     * Returns the offset up to which the published table of this name lists a table among its partitions, if it does so where that one's version
+     * begins. Both are published only when the publication has just begun to name the partitions.
+     */
+    Optional<Long> listedUntil(TableName name, TableVersion partition) {
+        Predicate<TableVersion> lists = whole -> whole.name().equals(name)
+                && !whole.isDropped()
+                && whole.origin()
+                        .partitions()
+                        .oids()
+                        .contains(partition.origin().oid());
+        return claimsOf(name).reversed().stream()
+                .map(Stored::version)
+                .filter(whole -> whole.number() < partition.number())
+                .findFirst()
+                .filter(lists)
+                .map(whole -> history(whole.tableId()).stream()
+                        .filter(later -> later.version().number() > whole.number() && !lists.test(later.version()))
+                        .findFirst())
+                .filter(end -> end.isEmpty() || end.get().version().number() > partition.number())
+                .map(end -> end.map(Stored::offset).orElse(Long.MAX_VALUE));
+    }
+
     /** Returns what these versions call the table that a later version gives this name. */
     Optional<TableName> formerName(TableName name, TableVersion later) {
         if (later.name().equals(name)) {

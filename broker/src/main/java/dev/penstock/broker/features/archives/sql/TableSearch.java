@@ -56,6 +56,9 @@ public final class TableSearch {
     /** By the id of a table, the last offset of a file that hides more of it than the file at the end of the range. */
     private final Map<Integer, Long> hiddenUntil = new HashMap<>();
 
+    /** By the number of a partition's version that does not tell its root, where the root's versions stop vouching for it. */
+    private final Map<Integer, Long> vouchedUntil = new HashMap<>();
+
     /** @param name the one that the table had at that time. If no table had had it by then, it means the first one that gets it. */
     public TableSearch(Archive archive, TableName name) {
         this.archive = archive;
@@ -83,7 +86,7 @@ public final class TableSearch {
         TableNames names = new TableNames(versions.values(), stored -> stored.offset() < to);
         List<Stored> meant = meant(names, first);
         List<Stored> inRange =
-                meant.stream().filter(one -> names.endOf(one, to) > from).toList();
+                meant.stream().filter(one -> endOf(names, one, to) > from).toList();
         List<Part> parts = inRange.stream()
                 .filter(one -> one.version().isPublished())
                 .collect(Collectors.groupingBy(one -> one.version().tableId()))
@@ -112,7 +115,7 @@ public final class TableSearch {
         }
     }
 
-    /** The last changes of a partition can have a version that was read after it was detached. */
+    /** The last changes of a partition can have a version that was read after it was detached, or its root was renamed or dropped. */
     private List<Stored> meant(TableNames names, TableVersion first) {
         List<Stored> meant = new ArrayList<>();
         Set<Integer> tables = new HashSet<>();
@@ -122,6 +125,11 @@ public final class TableSearch {
             if (isMeant(version, first) || (wasMeant && version.has(TableTrait.EARLY_ANCESTORS))) {
                 meant.add(stored);
                 tables.add(version.tableId());
+            } else {
+                names.listedUntil(name, version).ifPresent(end -> {
+                    meant.add(stored);
+                    vouchedUntil.put(version.number(), end);
+                });
             }
         }
         return meant;
@@ -320,11 +328,17 @@ public final class TableSearch {
 
     private Part part(TableNames names, List<Stored> history, long from, long to) {
         List<Era> eras = history.stream()
-                .map(one -> new Era(one.version(), shown(Math.max(from, one.offset())), shown(names.endOf(one, to))))
+                .map(one -> new Era(one.version(), shown(Math.max(from, one.offset())), shown(endOf(names, one, to))))
                 .filter(era -> era.first() < era.end())
                 .toList();
         TableVersion last = history.getLast().version();
         return eras.isEmpty() ? empty(last, to) : new Part(last, eras);
+    }
+
+    private long endOf(TableNames names, Stored stored, long to) {
+        return Math.min(
+                names.endOf(stored, to),
+                vouchedUntil.getOrDefault(stored.version().number(), to));
     }
 
     private Part empty(TableVersion version, long at) {
