@@ -804,6 +804,99 @@ paths:
           $ref: "#/components/responses/Problem.BODY_TOO_LARGE"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/groups/{group}/reject:
+    post:
+      operationId: rejectMessages
+      tags:
+      - messages
+      summary: Make dead letters of messages that can never succeed.
+      security:
+      - bearer:
+        - consume
+      parameters:
+      - name: group
+        in: path
+        schema:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+        required: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RejectMessagesRequest"
+      responses:
+        "200":
+          description: "One result for each receipt, in the same order."
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Results"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.GROUP_CHANGED"
+        "413":
+          $ref: "#/components/responses/Problem.BODY_TOO_LARGE"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/groups/{group}/retry-later:
+    post:
+      operationId: retryMessagesLater
+      tags:
+      - messages
+      summary: Release messages that are to be delivered again after a delay.
+      description: Their deliveries do not count.
+      security:
+      - bearer:
+        - consume
+      parameters:
+      - name: group
+        in: path
+        schema:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+        required: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RetryMessagesLaterRequest"
+      responses:
+        "200":
+          description: "One result for each receipt, in the same order."
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Results"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.GROUP_CHANGED"
+        "413":
+          $ref: "#/components/responses/Problem.BODY_TOO_LARGE"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/groups/{group}/extend:
     post:
       operationId: extendLeases
@@ -8785,7 +8878,7 @@ components:
           - dead
         reason:
           type: string
-          description: "It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a sink or for a truncate that has blocked its table."
+          description: "It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a consumer, by a sink, or for a truncate that has blocked its table."
         delivery_count:
           type: integer
           format: int32
@@ -13835,6 +13928,20 @@ components:
       required:
       - sql
       - detail
+    RejectMessagesRequest:
+      type: object
+      properties:
+        receipts:
+          type: array
+          items:
+            type: string
+          maxItems: 10000
+        error:
+          type: string
+          description: "Why no delivery can succeed. The first 1,024 bytes become the `last_error` of each dead letter."
+      required:
+      - receipts
+      additionalProperties: false
     RemovedSource:
       type: object
       properties:
@@ -14101,6 +14208,24 @@ components:
           description: The number of messages whose delay has ended.
       required:
       - retried
+    RetryMessagesLaterRequest:
+      type: object
+      properties:
+        receipts:
+          type: array
+          items:
+            type: string
+          maxItems: 10000
+        delay:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The time until the next delivery, at most 12h."
+        error:
+          type: string
+          description: "Why the messages have to wait. The first 1,024 bytes become the `last_error` of each message."
+      required:
+      - receipts
+      - delay
+      additionalProperties: false
     RetryRequest:
       type: object
       properties:

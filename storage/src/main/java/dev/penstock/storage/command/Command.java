@@ -58,6 +58,7 @@ public sealed interface Command
                 Command.Expire,
                 Command.ExpireOrRelease,
                 Command.RetryNow,
+                Command.RetryLater,
                 Command.Sweep,
                 Command.RecordBackup,
                 Command.Mark,
@@ -349,11 +350,17 @@ public sealed interface Command
     record ExpireOrRelease(int max) implements Command {}
 
     /**
-     * Ends the delays of these messages if they wait after a failed delivery. Skips all others, such as leased ones and
+     * Ends the delays of these messages if they wait after a delivery. Skips all others, such as leased ones and
      * those that wait for their first delivery. Refused for another generation.
      * Repeated: skips the messages unless they have failed again.
      */
     record RetryNow(int groupId, long generation, long[] offsets) implements Command {}
+
+    /**
+     * Like {@link Release}, but the messages wait for the delay, whatever the group's backoff is, and get the text as their last error.
+     * Repeated: changes nothing, because the lease has ended.
+     */
+    record RetryLater(Release release, long delayMillis, String error) implements Command {}
 
     // ---- the cluster ----
 

@@ -270,6 +270,12 @@ public enum CommandType {
             Command.RetryNow.class,
             (out, c) -> out.zigzag(c.groupId()).zigzag(c.generation()).rising(c.offsets(), 0),
             in -> new Command.RetryNow(in.integer(), in.zigzag(), in.rising(0))),
+    RETRY_LATER(
+            100,
+            Feature.RETRY_LATER,
+            Command.RetryLater.class,
+            LeaseCodec::writeRetryLater,
+            LeaseCodec::readRetryLater),
     SWEEP(49, Command.Sweep.class, (out, c) -> out.zigzag(c.max()), in -> new Command.Sweep(in.integer())),
     TRIM(
             50,

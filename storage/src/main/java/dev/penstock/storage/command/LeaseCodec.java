@@ -58,4 +58,15 @@ final class LeaseCodec {
     static Command.Nack readNack(ByteReader in) {
         return read(in, (group, generation, leases) -> new Command.Nack(group, generation, leases, in.zigzag()));
     }
+
+    static void writeRetryLater(ByteWriter out, Command.RetryLater later) {
+        Command.Release release = later.release();
+        write(out, release.groupId(), release.generation(), release.leases())
+                .zigzag(later.delayMillis())
+                .text(later.error());
+    }
+
+    static Command.RetryLater readRetryLater(ByteReader in) {
+        return new Command.RetryLater(read(in, Command.Release::new), in.zigzag(), in.text());
+    }
 }

@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Applies ack, nack, reject, extend, release and discard. Results are per lease, so a command is refused as a whole only if its group is
+ * Applies ack, nack, reject, extend, release, retry later and discard. Results are per lease, so a command is refused as a whole only if its group is
  * gone. Touches at most six rows per lease. All but an ack also split the range of the message, if it is in one.
  *
  * <p>A lease of another generation, or of a message not yet delivered, is lost. Unordered groups: any lease
@@ -119,6 +119,22 @@ final class AcknowledgeHandler {
                         : ItemResult.LEASE_LOST);
     }
 
+    Reply retryLater(ApplyContext entry, Command.RetryLater c) {
+        if (c.delayMillis() < 0 || c.delayMillis() > GrantHandler.MAX_DELAY_MILLIS || !ErrorText.isValid(c.error())) {
+            return Refusal.malformed("expected a delay of 0 to " + GrantHandler.MAX_DELAY_MILLIS
+                    + " ms, and an error of 1 to " + ErrorText.MAX_BYTES + " bytes");
+        }
+        Command.Release all = c.release();
+        answered(entry, all.groupId(), all.generation(), all.leases());
+        return each(entry, all.groupId(), all.generation(), all.leases(), (e, group, row, lease) -> {
+            if (!isHeld(row.message(), lease)) {
+                return ItemResult.LEASE_LOST;
+            }
+            messages.retryLater(e, group, row, c.delayMillis(), c.error());
+            return ItemResult.OK;
+        });
+    }
+
     Reply discard(ApplyContext entry, Command.Discard c) {
         Group group = state.group(c.groupId());
         if (group == null) {
@@ -139,7 +155,7 @@ final class AcknowledgeHandler {
         return new Reply.Done();
     }
 
-    /** Only a client acknowledges, nacks or extends. The leader also releases and rejects what it leaves out of a response. */
+    /** Only a client acknowledges, nacks, extends or asks for a later retry. The leader also releases and rejects what it leaves out of a response. */
     private void answered(ApplyContext entry, int groupId, long generation, List<LeaseRef> leases) {
         Group group = state.group(groupId);
         if (group != null && group.generation == generation) {
@@ -269,8 +285,7 @@ final class AcknowledgeHandler {
 
     /** Releases only a running lease. */
     private ItemResult releaseOne(ApplyContext entry, Group group, Stored row, LeaseRef lease) {
-        UnsettledMessage message = row.message();
-        if (message.state() != State.LEASED || !isNewest(message, lease)) {
+        if (!isHeld(row.message(), lease)) {
             return ItemResult.LEASE_LOST;
         }
         messages.releaseUncounted(entry, group, row);
@@ -289,8 +304,12 @@ final class AcknowledgeHandler {
         return message.lease().equals(lease);
     }
 
+    private static boolean isHeld(UnsettledMessage message, LeaseRef lease) {
+        return isNewest(message, lease) && message.state() == State.LEASED;
+    }
+
     private static boolean isRunningLease(ApplyContext entry, UnsettledMessage message, LeaseRef lease) {
-        return isNewest(message, lease) && message.state() == State.LEASED && entry.clockMillis < message.dueMillis();
+        return isHeld(message, lease) && entry.clockMillis < message.dueMillis();
     }
 
     /**

@@ -95,7 +95,7 @@ final class AttemptHandler {
                 Stored row = Objects.requireNonNull(messages.findOrSplit(entry, group, offsets[i]));
                 messages.replace(entry, group, row, UnsettledMessages.with(row.message(), State.LEASED, deadline));
                 deliveries[i] = row.message().deliveries();
-                firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(row.message());
+                firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(row.message(), row.hasError());
             }
         }
         return new Granted(attempt.leaseIndex(), attempt.firstOrdinal(), deadline, offsets, deliveries, firstDelivered);

@@ -305,7 +305,7 @@ final class GrantHandler {
             }
             offsets[i] = offset;
             deliveries[i] = message.deliveries();
-            firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(message);
+            firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(message, prior != null && prior.hasError());
         }
         if (inRanges) {
             ranges.lease(entry, group, c, firstOrdinal + Arrays.binarySearch(offsets, c.fresh()[0]), deadline);

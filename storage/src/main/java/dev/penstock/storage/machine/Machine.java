@@ -292,6 +292,7 @@ public final class Machine {
             case DISCARD -> acknowledges.discard(entry, (Command.Discard) command);
             case EXTEND -> acknowledges.extend(entry, (Command.Extend) command);
             case RELEASE -> acknowledges.release(entry, (Command.Release) command);
+            case RETRY_LATER -> acknowledges.retryLater(entry, (Command.RetryLater) command);
             case RELEASE_GRANT -> acknowledges.release(entry, (Command.ReleaseGrant) command);
             case DEAD_LETTER -> deadLetters.deadLetter(entry, (DeadLetterCommand.DeadLetter) command);
             case REDRIVE -> deadLetters.redrive(entry, (DeadLetterCommand.Redrive) command);

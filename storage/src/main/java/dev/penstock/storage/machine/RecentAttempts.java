@@ -106,7 +106,8 @@ final class RecentAttempts {
             UnsettledMessage message = rows.get(i).message();
             messages.replace(entry, group, rows.get(i), UnsettledMessages.with(message, State.LEASED, deadline));
             deliveries[i] = message.deliveries();
-            firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(message);
+            firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(
+                    message, rows.get(i).hasError());
         }
         return new Granted(
                 attempt.kept()[LEASE_INDEX],

@@ -150,10 +150,12 @@ final class UnsettledMessages {
         return group.config.queue().isPresent() && state.counters().supports(Feature.KEPT_JOBS);
     }
 
-    /** Exhausts a message above the retention if it has failed in a queue and its event is still stored. Any other is lost. */
+    /** Exhausts a message above the retention if a consumer of a queue has tried it and its event is still stored. Any other is lost. */
     private void retire(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
         StreamState stream = state.stream(group.streamId);
-        if (keepsFailedJobs(group) && next.deliveries() > 0 && stream != null && next.offset() >= stream.earliest()) {
+        // A message whose consumer has asked for a later retry has an error, but may have no delivery that counts.
+        boolean wasTried = next.deliveries() > 0 || prior.hasError();
+        if (keepsFailedJobs(group) && wasTried && stream != null && next.offset() >= stream.earliest()) {
             update(entry, group, prior, with(next, State.EXHAUSTED, 0));
         } else {
             lose(entry, group, prior);
@@ -187,17 +189,31 @@ final class UnsettledMessages {
         }
     }
 
-    /**
-     * Releases a leased message as if it had not been delivered, and voids the lease: the message gets one that nobody
-     * holds. Otherwise an extend by the old lease would allow a second uncounted release.
-     */
+    /** Releases a leased message as if it had not been delivered. */
     void releaseUncounted(ApplyContext entry, Group group, Stored leased) {
-        UnsettledMessage message = leased.message();
+        replace(entry, group, leased, with(uncounted(entry, leased.message()), State.READY, 0));
+    }
+
+    /** Does the same, but hides the message for a time. A queue gives it up when it would give up a failed one. */
+    void retryLater(ApplyContext entry, Group group, Stored leased, long delayMillis, String error) {
+        Stored row = putError(entry, group, leased, error);
+        UnsettledMessage next = with(uncounted(entry, row.message()), State.DELAYED, entry.after(delayMillis));
+        if (isTooOldToRetry(entry, group, next.offset())) {
+            retire(entry, group, row, next);
+        } else {
+            replace(entry, group, row, next);
+        }
+    }
+
+    /**
+     * Takes back the last delivery, and voids its lease: the message gets one that nobody holds. Otherwise an extend by the old lease would
+     * allow a second uncounted release.
+     */
+    private static UnsettledMessage uncounted(ApplyContext entry, UnsettledMessage message) {
         LeaseRef nobodys = new LeaseRef(message.offset(), entry.index, entry.takeOrdinals(1));
         // A lenient extend can lease a message whose only delivery was released uncounted.
         int deliveries = Math.max(0, message.deliveries() - 1);
-        UnsettledMessage uncounted = with(message, nobodys, deliveries, message.lastDeliveredWallMillis());
-        replace(entry, group, leased, with(uncounted, State.READY, 0));
+        return with(message, nobodys, deliveries, message.lastDeliveredWallMillis());
     }
 
     /** Stores an exhausted message as a dead letter, and removes it from the group. */
@@ -351,9 +367,12 @@ final class UnsettledMessages {
         return found.size();
     }
 
-    /** As a consumer gets it. The row of a message that was released uncounted has the time of that grant. */
-    static long firstDeliveredWallMillis(UnsettledMessage leased) {
-        return leased.deliveries() == 1 && !RedrivenOffset.isRedriven(leased.offset())
+    /**
+     * As a consumer gets it. The row of a message that was released uncounted has the time of that grant, which counts only if a consumer has
+     * tried the message, and has left an error with its request for a later retry.
+     */
+    static long firstDeliveredWallMillis(UnsettledMessage leased, boolean hasError) {
+        return leased.deliveries() == 1 && !hasError && !RedrivenOffset.isRedriven(leased.offset())
                 ? leased.lastDeliveredWallMillis()
                 : leased.firstDeliveredWallMillis();
     }

@@ -38,7 +38,7 @@ public record DeadLetter(
     /** The group's filter cannot decide whether the event matches. Such a dead letter is kept, and goes to no dead-letter group. */
     public static final String FILTER_FAILED = "filter_failed";
 
-    /** The destination of a sink can never accept the event. */
+    /** The consumer, or the destination of a sink, can never accept the event. */
     public static final String REJECTED = "rejected";
 
     public static final int MAX_REASON_CHARACTERS = 64;

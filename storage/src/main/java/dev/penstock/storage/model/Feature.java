@@ -78,7 +78,8 @@ public enum Feature {
     STRICT_SINKS(
             11, "The mark of a sink that holds at an event which its queue or topic cannot follow (its field 51)."),
     GIVEN_UP_TRUNCATES(11, "The mark of an ordered group that gives up a truncate which keeps failing (`05`)."),
-    REPLAYS(11, "Replays (`37`, `38`), their messages (`07`), and the mark of their dead letters (`14`).");
+    REPLAYS(11, "Replays (`37`, `38`), their messages (`07`), and the mark of their dead letters (`14`)."),
+    RETRY_LATER(11, "Messages that wait at the request of their consumer, and whose delivery does not count.");
 
     /** The feature level of this program. It becomes that of the cluster when the upgrade is finished. */
     public static final int LATEST_LEVEL =

@@ -34,9 +34,9 @@ public record UnsettledMessage(
         this(offset, state, lease, dueMillis, deliveries, firstDeliveredWallMillis, firstDeliveredWallMillis, order);
     }
 
-    /** True if the message waits out a delay after a failed delivery. */
+    /** True if the message waits out a delay after a delivery, which has failed or has asked for that delay. */
     public boolean awaitsRetry() {
-        return state == State.DELAYED && deliveries > 0;
+        return state == State.DELAYED && (deliveries > 0 || firstDeliveredWallMillis != 0);
     }
 
     /** State of a message. The code is stored format: never renumber. */

@@ -30,6 +30,7 @@ class CommandCodecTest {
                     GoldenCommands.all(),
                     GoldenCommands.added(),
                     GoldenCommands.ofRetries(),
+                    GoldenCommands.ofLaterRetries(),
                     GoldenCommands.ofDiskShares(),
                     GoldenCommands.ofFailedMessages(),
                     GoldenCommands.ofExclusiveBackfills(),

@@ -233,6 +233,12 @@ public final class GoldenCommands {
                 new Command.RetryNow(-1, Long.MIN_VALUE, new long[0]));
     }
 
+    public static List<Command> ofLaterRetries() {
+        return List.of(
+                new Command.RetryLater(new Command.Release(4, 1234, List.of(new LeaseRef(7, 1240, 2))), 60_000, "busy"),
+                new Command.RetryLater(new Command.Release(Integer.MIN_VALUE, -1, List.of()), Long.MIN_VALUE, ""));
+    }
+
     /** Commands of feature level 5 for disk shares. */
     public static List<Command> ofDiskShares() {
         return List.of(

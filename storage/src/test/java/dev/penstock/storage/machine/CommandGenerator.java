@@ -98,6 +98,8 @@ final class CommandGenerator {
         } else if (dice < 860) {
             long visibility = random.nextInt(20) == 0 ? -1 : random.nextInt(4) * 50L;
             return leases.extend(visibility, random.nextBoolean());
+        } else if (dice < 870) {
+            return leases.retryLater();
         } else if (dice < 900) {
             return dice < 890 ? leases.release() : leases.retryNow(anyGroup());
         } else if (dice < 955) {

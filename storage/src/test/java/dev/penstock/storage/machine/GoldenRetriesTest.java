@@ -19,10 +19,19 @@ import org.junit.jupiter.api.Test;
 /** Commands that end leases uncounted and delays early, and the rows of their messages, byte for byte. */
 class GoldenRetriesTest {
 
-    private static final GoldenRun RUN =
-            new GoldenRun("retries-v1.txt", new KeyRange(new byte[] {0x07}, new byte[] {0x0a}), commands());
+    private static final GoldenRun RUN = new GoldenRun(
+            "retries-v1.txt",
+            new KeyRange(new byte[] {0x07}, new byte[] {0x0a}),
+            commands(new Command.RetryNow(1, 4, new long[] {0, 1}), GoldenCommands.ofRetries()));
 
-    private static List<Command> commands() {
+    private static final GoldenRun LATER = new GoldenRun(
+            "later-retries-v1.txt",
+            new KeyRange(new byte[] {0x07}, new byte[] {0x0a}),
+            commands(
+                    new Command.RetryLater(new Command.Release(2, 5, List.of(new LeaseRef(0, 7, 0))), 60_000, "busy"),
+                    GoldenCommands.ofLaterRetries()));
+
+    private static List<Command> commands(Command ninth, List<Command> examples) {
         List<Command> commands = new ArrayList<>(List.of(
                 new Command.SourceIntent("main", "shop", "slot", "pub"),
                 new Command.SourceReady(1, "7", 1, new Lsn(5)),
@@ -32,8 +41,8 @@ class GoldenRetriesTest {
                 grant(1, 4),
                 grant(2, 5),
                 new Command.Nack(1, 4, List.of(new LeaseRef(0, 6, 0)), 60_000),
-                new Command.RetryNow(1, 4, new long[] {0, 1})));
-        commands.addAll(GoldenCommands.ofRetries());
+                ninth));
+        commands.addAll(examples);
         return commands;
     }
 
@@ -51,6 +60,7 @@ class GoldenRetriesTest {
     @Test
     void shouldWriteCommandsAndRowsByteForByte() {
         RUN.checkWriting();
+        LATER.checkWriting();
     }
 
     @Test
@@ -58,5 +68,6 @@ class GoldenRetriesTest {
         List<String> recorded = RUN.checkReading();
 
         assertThat(recorded).filteredOn(line -> line.startsWith("ROW 08")).hasSize(4);
+        assertThat(LATER.checkReading()).anyMatch(line -> line.startsWith("ROW 07"));
     }
 }

@@ -181,6 +181,27 @@ class KeptJobsTest {
     }
 
     @Test
+    void shouldMakeDeadLettersOfTheMessagesThatStillWaitAtTheEndOfTheRetention() {
+        GroupState queue = create("jobs", Ordering.NONE);
+        send("jobs", "jobs");
+        List<LeaseRef> leases = f.grant("jobs", 2, 2 * FOUR_DAYS);
+
+        for (LeaseRef lease : leases) {
+            Command.Release release = new Command.Release(queue.id(), queue.generation(), List.of(lease));
+            f.apply(new Command.RetryLater(release, FOUR_DAYS, "busy"));
+            f.stampMillis += FOUR_DAYS;
+        }
+        f.apply(new RetentionCommand.TrimQueue(queue.id(), queue.generation(), 2, 2, 0));
+        f.expire();
+        f.moveToDeadLetters("jobs", 0, 1);
+
+        assertThat(f.deadLetters("jobs"))
+                .extracting(DeadLetter::reason)
+                .containsExactly(DeadLetter.RETENTION, DeadLetter.RETENTION);
+        assertThat(f.group("jobs").losses().atMost()).isZero();
+    }
+
+    @Test
     void shouldDeleteNothingWithoutAChosenRetentionAndStopRetryingAfterFourDays() {
         create("jobs", Ordering.NONE);
         QueueConfig unchosen = QueueConfig.defaults().withRetention(QueueConfig.NO_RETENTION);

@@ -104,6 +104,12 @@ final class LeaseCommands {
         return random.nextBoolean() ? release : new Command.ReleaseGrant(release, held.deadline);
     }
 
+    Command retryLater() {
+        Held held = anyHeld();
+        Command.Release release = new Command.Release(held.group, generationOf(held), someLeases(held));
+        return new Command.RetryLater(release, rarely() ? -1 : random.nextInt(3) * 40L, rarely() ? "" : "busy");
+    }
+
     /** Names messages in any state, and some that do not exist. */
     Command retryNow(GroupModel g) {
         TreeSet<Long> offsets = new TreeSet<>(g.messages.keySet());

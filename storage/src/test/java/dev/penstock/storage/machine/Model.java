@@ -201,6 +201,7 @@ final class Model {
             case DISCARD -> leases.discard((Command.Discard) command);
             case EXTEND -> leases.extend((Command.Extend) command);
             case RELEASE -> leases.release((Command.Release) command, m -> true);
+            case RETRY_LATER -> leases.retryLater((Command.RetryLater) command);
             case RELEASE_GRANT -> {
                 Command.ReleaseGrant grant = (Command.ReleaseGrant) command;
                 yield leases.release(grant.release(), m -> m.due == grant.deadlineMillis());

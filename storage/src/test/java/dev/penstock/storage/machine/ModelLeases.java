@@ -249,7 +249,7 @@ final class ModelLeases {
             hide(g, m, c.visibilityMillis());
             offsets[i] = m.offset;
             deliveries[i] = m.deliveries;
-            boolean isFirst = m.deliveries == 1 && !RedrivenOffset.isRedriven(m.offset);
+            boolean isFirst = m.deliveries == 1 && m.error.isEmpty() && !RedrivenOffset.isRedriven(m.offset);
             first[i++] = isFirst ? m.lastWall : m.firstWall;
         }
         g.readPosition = c.newReadPosition();
@@ -437,6 +437,30 @@ final class ModelLeases {
         });
     }
 
+    Reply retryLater(Command.RetryLater c) {
+        if (c.delayMillis() < 0 || c.error().isEmpty()) {
+            return Model.no(Rejection.MALFORMED);
+        }
+        Command.Release all = c.release();
+        answered(all.groupId(), all.generation(), all.leases());
+        return each(all.groupId(), all.generation(), all.leases(), ItemResult.SETTLED, (g, m, lease) -> {
+            if (m.state != State.LEASED || !m.lease.equals(lease)) {
+                return ItemResult.LEASE_LOST;
+            }
+            if (RedrivenOffset.isRedriven(m.offset)) {
+                deadLetters.errors(g.stream).put(RedrivenOffset.deadLetter(m.offset), c.error());
+            } else {
+                m.error = Optional.of(c.error());
+            }
+            m.deliveries = Math.max(0, m.deliveries - 1);
+            m.lease = new LeaseRef(m.offset, model.index, model.ordinal++);
+            m.state = State.DELAYED;
+            m.due = model.clock + c.delayMillis();
+            leaseEnded(g, m);
+            return ItemResult.OK;
+        });
+    }
+
     Reply retryNow(Command.RetryNow c) {
         for (int i = 0; i < c.offsets().length; i++) {
             if (c.offsets()[i] <= (i == 0 ? -1 : c.offsets()[i - 1])) {
@@ -453,7 +477,7 @@ final class ModelLeases {
         int freed = 0;
         for (long offset : c.offsets()) {
             Message m = g.messages.get(offset);
-            if (m != null && m.state == State.DELAYED && m.deliveries > 0) {
+            if (m != null && m.state == State.DELAYED && (m.deliveries > 0 || m.firstWall != 0)) {
                 expire(g, m, false);
                 freed++;
             }

@@ -98,6 +98,10 @@ public final class Activities {
         counted(group).failed(messages);
     }
 
+    void postponed(String group, int messages) {
+        counted(group).postponed(messages);
+    }
+
     void extended(String group) {
         counted(group).extended();
     }

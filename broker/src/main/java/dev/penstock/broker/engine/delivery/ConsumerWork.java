@@ -5,6 +5,7 @@ package dev.penstock.broker.engine.delivery;
  *
  * @param receiveSize the number of messages that the last receive asked for, or 0
  * @param failed deliveries that a consumer has reported as failed
+ * @param postponed deliveries after which a consumer has asked for a later retry
  * @param extensions requests to extend leases
  */
 public record ConsumerWork(
@@ -15,6 +16,7 @@ public record ConsumerWork(
         long redelivered,
         long acknowledged,
         long failed,
+        long postponed,
         long extensions) {
 
     public long firstDeliveries() {

@@ -19,6 +19,7 @@ public final class GroupActivity {
     private long limitedWallMillis;
     private long receives;
     private long failed;
+    private long postponed;
     private long extensions;
     private int receiveSize;
     private long lastReceiveWallMillis;
@@ -96,13 +97,25 @@ public final class GroupActivity {
         failed += messages;
     }
 
+    synchronized void postponed(int messages) {
+        postponed += messages;
+    }
+
     synchronized void extended() {
         extensions++;
     }
 
     public synchronized ConsumerWork work() {
         return new ConsumerWork(
-                receives, waitingReceives, receiveSize, delivered, redelivered, acknowledged, failed, extensions);
+                receives,
+                waitingReceives,
+                receiveSize,
+                delivered,
+                redelivered,
+                acknowledged,
+                failed,
+                postponed,
+                extensions);
     }
 
     synchronized void forgetLeases() {

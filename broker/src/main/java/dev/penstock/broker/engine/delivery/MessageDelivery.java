@@ -202,17 +202,30 @@ public final class MessageDelivery implements AutoCloseable {
     }
 
     /**
+     * Ends the leases of messages that their consumer wants again after the delay. Their deliveries do not count.
+     *
+     * @param error not empty. A long text is cut
+     */
+    public CompletableFuture<ReceiptResults> retryLater(
+            String group, List<String> receipts, long delayMillis, String error) {
+        return acknowledgements.nack(group, receipts, (state, leases) -> {
+            activities.postponed(group, leases.size());
+            return new Command.RetryLater(
+                    new Command.Release(state.id(), state.generation(), leases), delayMillis, ErrorText.cut(error));
+        });
+    }
+
+    /**
      * Makes dead letters of messages that no further delivery can help.
      *
      * @param reason a constant of {@link dev.penstock.storage.model.DeadLetter}
      * @param error not empty. A long text is cut
      */
     public CompletableFuture<ReceiptResults> reject(String group, List<String> receipts, String reason, String error) {
-        return acknowledgements.nack(
-                group,
-                receipts,
-                (state, leases) -> new DeadLetterCommand.Reject(
-                        state.id(), state.generation(), leases, reason, ErrorText.cut(error)));
+        return acknowledgements.nack(group, receipts, (state, leases) -> {
+            activities.failed(group, leases.size());
+            return new DeadLetterCommand.Reject(state.id(), state.generation(), leases, reason, ErrorText.cut(error));
+        });
     }
 
     public CompletableFuture<ReceiptResults> extend(

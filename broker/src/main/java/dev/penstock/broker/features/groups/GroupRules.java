@@ -133,6 +133,7 @@ public final class GroupRules {
         String messages = Words.count(stall.count(), "message");
         String cause = switch (stall.cause()) {
             case HANDLERS_FAIL -> "its handlers have failed " + Words.count(stall.count(), "time");
+            case HANDLERS_POSTPONE -> "its handlers have asked for a later retry " + Words.count(stall.count(), "time");
             case LEASES_EXPIRE -> Words.count(stall.count(), "lease") + " expired without an acknowledgement";
             case LEASES_EXTENDED ->
                 "its handlers hang or are slow, and keep extending " + Words.count(stall.count(), "lease");
@@ -143,6 +144,7 @@ public final class GroupRules {
         String fix = switch (stall.cause()) {
             case HANDLERS_FAIL, RETRIES_DELAYED ->
                 "Correct the handlers, or set max_deliveries to make dead letters of such messages";
+            case HANDLERS_POSTPONE -> "Look at what the handlers are waiting for";
             case LEASES_EXPIRE, MESSAGES_RETURNED ->
                 "Look for errors and crashes of the consumers, or raise the visibility timeout";
             case LEASES_EXTENDED, LEASES_HELD ->

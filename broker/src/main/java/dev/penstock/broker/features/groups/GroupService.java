@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
@@ -31,6 +32,7 @@ import dev.penstock.broker.features.sources.ReaderAdmission;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
@@ -364,6 +366,20 @@ public final class GroupService implements AutoCloseable {
     /** See {@link MessageDelivery#release}. */
     public CompletableFuture<ReceiptResults> release(String group, List<String> receipts) {
         return delivery.release(group, receipts);
+    }
+
+    /** See {@link MessageDelivery#retryLater}. */
+    public CompletableFuture<ReceiptResults> retryLater(
+            String group, List<String> receipts, long delayMillis, String error) {
+        return delivery.retryLater(group, receipts, delayMillis, error);
+    }
+
+    /** See {@link MessageDelivery#reject}. */
+    public CompletableFuture<ReceiptResults> reject(String name, List<String> receipts, String error) {
+        return commands.withGroup(name, (view, group) -> {
+            ConsumerKind.of(view, group).require(Ability.DEAD_LETTERS, name);
+            return delivery.reject(name, receipts, DeadLetter.REJECTED, error);
+        });
     }
 
     public CompletableFuture<ReceiptResults> extend(

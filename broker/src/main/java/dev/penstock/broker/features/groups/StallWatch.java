@@ -69,11 +69,16 @@ final class StallWatch {
 
     private Stall explained(GroupState group, long millis, boolean blocked, int usedLimit) {
         long failed = last.failed() - first.failed();
-        long expired = last.redelivered() - first.redelivered() - failed;
+        long postponed = last.postponed() - first.postponed();
+        long expired = last.redelivered() - first.redelivered() - failed - postponed;
         // A few failures before the handlers began to hang are not the cause.
-        boolean isExtended = group.leased() > 0 && last.extensions() - first.extensions() > failed + expired;
-        if (isExtended && failed + expired <= group.leased()) {
+        long ended = failed + postponed + expired;
+        boolean isExtended = group.leased() > 0 && last.extensions() - first.extensions() > ended;
+        if (isExtended && ended <= group.leased()) {
             return new Stall(millis, Stall.Cause.LEASES_EXTENDED, group.leased(), blocked, usedLimit);
+        }
+        if (postponed > Math.max(failed, expired)) {
+            return new Stall(millis, Stall.Cause.HANDLERS_POSTPONE, postponed, blocked, usedLimit);
         }
         if (failed > 0 && failed >= expired) {
             return new Stall(millis, Stall.Cause.HANDLERS_FAIL, failed, blocked, usedLimit);

@@ -76,6 +76,17 @@ class GroupStallsTest extends OnOneGroup {
     }
 
     @Test
+    void shouldNotTakeLaterRetriesForExpiredLeases() {
+        start(GroupConfig.defaults());
+        groups.nack("g", receive(3), 0).join();
+
+        assertThat(after(
+                        4,
+                        () -> groups.retryLater("g", receive(3), 1_000, "busy").join()))
+                .contains("because its handlers have asked for a later retry");
+    }
+
+    @Test
     void shouldEndWhenTheConsumersAreGone() {
         start(GroupConfig.defaults());
 

@@ -119,7 +119,7 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             @Safe @Words("dead") String state,
 
             @Doc(
-                    "It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a sink or for a truncate that has blocked its table.")
+                    "It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a consumer, by a sink, or for a truncate that has blocked its table.")
             String reason,
 
             @Safe @Doc("All deliveries, also those before an earlier redrive.")

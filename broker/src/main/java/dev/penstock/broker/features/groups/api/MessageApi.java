@@ -93,6 +93,33 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
         }
     }
 
+    record RejectMessagesRequest(
+            @Range(max = MAX_RECEIPTS) List<String> receipts,
+
+            @Doc("Why no delivery can succeed. The first 1,024 bytes become the `last_error` of each dead letter.")
+            @Default("")
+            String error) {
+        RejectMessagesRequest {
+            requireAny(receipts);
+            error = error.isEmpty() ? "the consumer has rejected this message" : error;
+        }
+    }
+
+    record RetryMessagesLaterRequest(
+            @Range(max = MAX_RECEIPTS) List<String> receipts,
+
+            @Doc("The time until the next delivery, at most 12h.") @Range(max = MAX_VISIBILITY_MILLIS)
+            Duration delay,
+
+            @Doc("Why the messages have to wait. The first 1,024 bytes become the `last_error` of each message.")
+            @Default("")
+            String error) {
+        RetryMessagesLaterRequest {
+            requireAny(receipts);
+            error = error.isEmpty() ? "the consumer has asked for a later retry" : error;
+        }
+    }
+
     record ExtendLeasesRequest(
             @Range(max = MAX_RECEIPTS) List<String> receipts,
 
@@ -126,7 +153,7 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                         AckMessagesRequest.class,
                         Repeat.SAFE,
                         (group, ack) -> groups.ack(group, ack.receipts())),
-                // The other three respond LEASE_LOST when they are repeated, so only a client may repeat them.
+                // The others can respond LEASE_LOST when they are repeated, so only a client may repeat them.
                 settling(
                         post("nack").named("nackMessages", "Release messages that have failed, to be delivered again."),
                         NackMessagesRequest.class,
@@ -139,6 +166,20 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                         AckMessagesRequest.class,
                         Repeat.NEVER,
                         (group, release) -> groups.release(group, release.receipts())),
+                settling(
+                        post("reject").named("rejectMessages", "Make dead letters of messages that can never succeed."),
+                        RejectMessagesRequest.class,
+                        Repeat.NEVER,
+                        (group, reject) -> groups.reject(group, reject.receipts(), reject.error())),
+                settling(
+                        post("retry-later")
+                                .named(
+                                        "retryMessagesLater",
+                                        "Release messages that are to be delivered again after a delay. Their deliveries do not count."),
+                        RetryMessagesLaterRequest.class,
+                        Repeat.NEVER,
+                        (group, later) -> groups.retryLater(
+                                group, later.receipts(), later.delay().toMillis(), later.error())),
                 settling(
                         post("extend").named("extendLeases", "Change the remaining time of leases."),
                         ExtendLeasesRequest.class,

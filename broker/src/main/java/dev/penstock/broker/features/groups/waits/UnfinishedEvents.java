@@ -69,7 +69,7 @@ final class UnfinishedEvents {
     private static String state(UnsettledMessage message) {
         return switch (message.state()) {
             case LEASED -> "is in flight";
-            case DELAYED -> message.awaitsRetry() ? "has failed, and waits for a retry" : "is delayed";
+            case DELAYED -> message.deliveries() > 0 ? "has failed, and waits for a retry" : "is delayed";
             case READY -> "waits for its delivery";
             case EXHAUSTED -> "has failed for the last time";
         };

@@ -73,6 +73,8 @@ class WebhookGuardTest extends OnTestNode {
                 "POST | /v1/groups/%s/ack | {\"receipts\":[\"r\"]}",
                 "POST | /v1/groups/%s/nack | {\"receipts\":[\"r\"]}",
                 "POST | /v1/groups/%s/release | {\"receipts\":[\"r\"]}",
+                "POST | /v1/groups/%s/reject | {\"receipts\":[\"r\"]}",
+                "POST | /v1/groups/%s/retry-later | {\"receipts\":[\"r\"],\"delay\":5}",
                 "POST | /v1/groups/%s/extend | {\"receipts\":[\"r\"],\"visibility_timeout\":5}",
                 "GET | /v1/groups/%s/messages?events=true | ''",
                 "GET | /v1/groups/%s/dead-letters | ''",

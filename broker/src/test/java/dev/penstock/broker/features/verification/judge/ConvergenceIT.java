@@ -129,7 +129,8 @@ class ConvergenceIT {
 
     @Test
     void shouldDrawEachActionThatARouteOffers() throws IOException {
-        List<String> ofConsumers = List.of("receive", "ack", "nack", "release", "extend", "discard", "replays");
+        List<String> ofConsumers =
+                List.of("receive", "ack", "nack", "release", "reject", "retry-later", "extend", "discard", "replays");
         List<String> withoutNewEffect =
                 List.of("wait", "test", "retry-now", "recover", "accept-gap", "accept-loss", "verification/cancel");
 
