@@ -81,7 +81,7 @@ class PenstockClient:
 
         Args:
             handler: A plain or an `async` function, which runs in another thread. Its message is acknowledged when it
-                returns, and is delivered again if it raises.
+                returns, and is delivered again if it raises. `Reject` and `RetryLater` say "never again" and "later".
             around: Takes a message, and returns a context manager inside which the handler is called. Calls that run at
                 the same time never share the caller's context variables, so set here those that they need.
             concurrency: How many messages are handled at once, up to 1,000.

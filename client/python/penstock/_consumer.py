@@ -13,7 +13,7 @@ from ._contexts import Contexts
 from ._errors import PenstockError, unexpected_answer
 from ._events import Message
 from ._health import Health
-from ._leases import EXTEND, Lease, Leases, Limits, Report, Wanted
+from ._leases import EXTEND, VERDICTS, Lease, Leases, Limits, Report, Wanted
 from ._threads import TICK_SECONDS, Loop, spawn
 from ._transport import AbandonedError, Attempt, Call, Transport
 
@@ -236,16 +236,9 @@ class Consumer:
                 request.result()
 
     def _report(self, report: Report, leases: list[Lease]) -> None:
-        body = {
-            "receipts": [lease.message.receipt for lease in leases],
-            "delay": report.delay_seconds,
-            "error": report.error,
-            "visibility_timeout": self._leases.lease_seconds if report == EXTEND else None,
-        }
-        call = Call(f"{self._path}/{report.verb}", self._closed.is_set, _given(body))
         sent_at = monotonic()
         try:
-            results = [result["ok"] for result in self._send(call)["results"]]
+            results = self._settle(report, [lease.message.receipt for lease in leases])
         except PenstockError as fault:
             self._faults.append(fault)
             results = [False] * len(leases)
@@ -253,6 +246,17 @@ class Consumer:
             self._leases.reported(report, leases, results, sent_at)
             self._may_begin.notify()
             self._may_send.notify_all()
+
+    def _settle(self, report: Report, receipts: list[str]) -> list[bool]:
+        body = report.body(receipts) | ({"visibility_timeout": self._leases.lease_seconds} if report == EXTEND else {})
+        try:
+            response = self._send(Call(f"{self._path}/{report.verb}", self._closed.is_set, body))
+        except PenstockError:
+            if report.verb not in VERDICTS:
+                raise
+            # A cluster refuses a verdict until its upgrade is finished. The message must still keep its reason.
+            return self._settle(replace(report, verb="nack"), receipts)
+        return [result["ok"] for result in response["results"]]
 
     def _send(self, call: Call) -> Any:
         response = self._transport.send(call)

@@ -10,6 +10,7 @@ from typing import Any
 
 from ._events import Message, message_of
 from ._pace import LastDeliveries, Pace
+from ._verdicts import Reject, RetryLater, verdict_in
 
 # A node gives no more messages to one receive.
 MAX_BATCH = 1_000
@@ -86,8 +87,15 @@ class Report:
     delay_seconds: int | None = None
     error: str | None = None
 
+    def body(self, receipts: list[str]) -> dict[str, Any]:
+        # A rejection has a delay only for the nack that takes its place if the cluster refuses it.
+        delay = None if self.verb == "reject" else self.delay_seconds
+        members = {"receipts": receipts, "delay": delay, "error": self.error}
+        return {name: value for name, value in members.items() if value is not None}
+
 
 ACK, RELEASE, EXTEND = Report("ack"), Report("release"), Report("extend")
+VERDICTS = ("reject", "retry-later")
 
 
 class Leases:
@@ -170,12 +178,12 @@ class Leases:
             self._report(ACK, lease)
             if lease.successor:
                 self._ready.appendleft(lease.successor)
-        else:
-            self._release(lease.successor)
-            delay = min(MAX_REDELIVERY_SECONDS, 2 ** min(lease.message.delivery_count - 1, 9))
-            self._report(Report("nack", delay, described(error)), lease)
-            self._unreported_failures += 1
-        return error
+            return None
+        self._release(lease.successor)
+        report = report_of(error, lease.message)
+        self._report(report, lease)
+        self._unreported_failures += 1
+        return None if report.verb == "retry-later" else error
 
     def tick(self, is_stopping: bool, now: float) -> list[tuple[BaseException, Message]]:
         """Applies the time limits. Returns the failures of handlers that ignore their timeout, and are given up."""
@@ -212,7 +220,7 @@ class Leases:
     def reported(self, report: Report, leases: Sequence[Lease], results: Sequence[bool], sent_at: float) -> None:
         if report != EXTEND:
             self.held -= len(leases)
-            self._unreported_failures -= len(leases) if report.verb == "nack" else 0
+            self._unreported_failures -= 0 if report.error is None else len(leases)
             return
         for lease, is_ok in zip(leases, results, strict=True):
             if is_ok:
@@ -254,9 +262,19 @@ def _lane(lease: Lease | None) -> list[Lease]:
     return lane
 
 
-def described(error: BaseException) -> str:
+def report_of(error: BaseException, message: Message) -> Report:
+    """Returns the request for a delivery whose handler has raised this."""
+    verdict = verdict_in(error)
+    if isinstance(verdict, RetryLater):
+        return Report("retry-later", verdict.delay_seconds, _described(verdict))
+    delay = min(MAX_REDELIVERY_SECONDS, 2 ** min(message.delivery_count - 1, 9))
+    return Report("nack", delay, _described(error)) if verdict is None else Report("reject", delay, _described(verdict))
+
+
+def _described(error: BaseException) -> str:
     try:
-        text = f"{type(error).__name__}: {error}".removesuffix(": ")
+        reason = str(error) if isinstance(error, Reject | RetryLater) else ""
+        text = reason or f"{type(error).__name__}: {error}".removesuffix(": ")
     except Exception:  # Its __str__ is the application's code.
         text = type(error).__name__
     # Names of files can have surrogates, which UTF-8 lacks.

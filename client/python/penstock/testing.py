@@ -12,6 +12,7 @@ import warnings
 from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager, suppress
 from contextvars import Context
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -21,7 +22,7 @@ from ._calls import Around, Handler, Wrapped
 from ._client import PenstockClient
 from ._errors import PenstockError
 from ._events import Message, message_of
-from ._leases import described
+from ._leases import report_of
 from ._samples import message_for
 from ._threads import Loop, has_running_loop
 from ._transport import Call, Transport
@@ -82,7 +83,8 @@ class ThrowawayNode:
     ) -> list[Message]:
         """Calls the handler in this thread for each message that is committed or due, and returns the messages.
 
-        It raises what the handler raises. That counts as a failed delivery, and the next drain repeats it.
+        It raises what the handler raises. The next drain repeats that message, unless `Reject` has made it a dead
+        letter.
 
         Args:
             require_commit: Whether to raise if the test has committed nothing at all.
@@ -126,8 +128,9 @@ class ThrowawayNode:
         try:
             yield
         except BaseException as error:
+            report = replace(report_of(error, message), delay_seconds=0)
             with suppress(PenstockError):
-                self._post(f"/v1/groups/{group}/nack", receipts=[message.receipt], error=described(error))
+                self._post(f"/v1/groups/{group}/{report.verb}", **report.body([message.receipt]))
             raise
 
     def _post(self, path: str, **body: object) -> Any:

@@ -1,7 +1,7 @@
 import type {ChangeEvent} from './events.js';
 import type {Message} from './leases.js';
 
-/** The work. The message is acknowledged when it succeeds, and delivered again if it throws. */
+/** The work. The message is acknowledged when it succeeds, and delivered again if it throws. `Reject` and `RetryLater` say "never again" and "later". */
 export type Handler<E = ChangeEvent> = (event: E, message: Message<E>) => unknown;
 
 /** Wraps one call of a handler, which `next` makes. The message is acknowledged only if both succeed. */

@@ -1,17 +1,14 @@
 import {wrapped, type Around, type Handler} from './around.js';
-import {redeliveryMillis} from './backoff.js';
 import type {ChangeEvent} from './events.js';
 import type {GroupRequests} from './groups.js';
 import {Health, type Observers} from './health.js';
 import {Leases, type Lane, type Lease, type Message} from './leases.js';
 import {MAX_BATCH} from './pace.js';
+import {failureOf} from './verdicts.js';
 import {endsWithin, isAborted, onAbort, Watchdog} from './watchdog.js';
 
 /** 24 days, which is about the longest time that a timer takes. */
 const MAX_TIMEOUT_MILLIS = 24 * 86_400_000;
-
-/** The cluster stores no more of an error. */
-const MAX_ERROR_CHARACTERS = 1_024;
 
 /** Container runtimes end a process 10 seconds after they asked it to stop, or later. */
 const FINISH_MILLIS = 8_000;
@@ -106,7 +103,7 @@ async function* oneByOne<E>(leases: Leases<E>, signal: AbortSignal | undefined):
         leave();
         if (yielded !== undefined) {
             // A generator cannot tell `break` from an exception, and a message that always throws has to reach its limit.
-            leases.fail(yielded, 0);
+            leases.fail(yielded, {request: 'nack', delayMillis: 0});
         }
         await leases.close();
     }
@@ -225,10 +222,13 @@ class Work<E> {
             return;
         }
         try {
-            this.leases.fail(lease, redeliveryMillis(lease.message.deliveryCount), described(error));
-            (this.options.onError ?? printed)(error, lease.message);
-        } catch (failure) {
-            this.#failures.push(failure);
+            const failure = failureOf(error, lease.message.deliveryCount);
+            this.leases.fail(lease, failure);
+            if (failure.request !== 'retry-later') {
+                (this.options.onError ?? printed)(error, lease.message);
+            }
+        } catch (fault) {
+            this.#failures.push(fault);
             this.#end.close();
         }
     }
@@ -257,11 +257,6 @@ class Work<E> {
     #wake(): void {
         this.#waiting.splice(0).forEach((resolve) => { resolve(); });
     }
-}
-
-/** A handler can throw any value, also one that cannot be turned into text. */
-export function described(error: unknown): string | undefined {
-    return error instanceof Error || typeof error === 'string' ? String(error).slice(0, MAX_ERROR_CHARACTERS) : undefined;
 }
 
 /** The message of a transform need not have an id, and the `id` of a bare row is one of its values. */

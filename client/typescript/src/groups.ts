@@ -4,6 +4,7 @@ import type {AnyAction, ChangeEvent} from './events.js';
 import {COMPACT, type RequestSocket} from './socket.js';
 import type {Transform} from './transforms.js';
 import type {RequestOptions, Transport} from './transport.js';
+import {bodyOfFailure, type Failure} from './verdicts.js';
 
 /** The most receipts that a request takes. */
 export const MAX_RECEIPTS = 10_000;
@@ -170,9 +171,8 @@ export class GroupRequests {
         return this.#settle('ack', {receipts}, options);
     }
 
-    /** Releases failed messages, to be delivered again after the delay. */
-    nack(receipts: readonly string[], delayMillis: number, options: RequestOptions, error?: string): Promise<Outcome[]> {
-        return this.#settle('nack', {receipts, delay: millis(delayMillis), error}, options);
+    fail(receipts: readonly string[], failure: Failure, options: RequestOptions): Promise<Outcome[]> {
+        return this.#settle(failure.request, bodyOfFailure(receipts, failure), options);
     }
 
     /** Releases messages uncounted. */

@@ -12,4 +12,5 @@ export type {GroupTrace, SearchOptions, Version} from './search.js';
 export {isOfTable} from './tables.js';
 export {isTransformError, type Transform, type TransformError} from './transforms.js';
 export type {OnRetry, TokenSource} from './transport.js';
+export {Reject, RetryLater} from './verdicts.js';
 export type {Waited, WaitOptions} from './wait.js';

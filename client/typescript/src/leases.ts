@@ -9,6 +9,7 @@ import {ReadAhead} from './read-ahead.js';
 import type {RequestSocket} from './socket.js';
 import type {RequestOptions} from './transport.js';
 import {Turns} from './turns.js';
+import type {Failure} from './verdicts.js';
 import {isAborted, sleep} from './watchdog.js';
 
 const DEFAULT_LEASE_MILLIS = 30_000;
@@ -85,7 +86,7 @@ export class Leases<E> {
     readonly #pace = new Pace();
     readonly #turns = new Turns(() => Promise.all([this.#flush(), this.#extending]));
     readonly #watch: ReturnType<typeof setInterval>;
-    readonly #nacks = new Nacks((receipts, delay, error) => this.#attempt(this.#requests.nack(receipts, delay, this.#options, error)));
+    readonly #nacks = new Nacks((receipts, failure) => this.#report(receipts, failure));
     readonly #closed = new AbortController();
     readonly #options: RequestOptions;
     readonly #settling = new Set<Promise<unknown>>();
@@ -274,11 +275,19 @@ export class Leases<E> {
         receipts.forEach((receipt) => this.#held.delete(receipt));
     }
 
-    /** Counts the delivery as failed. The message is delivered again after the delay. */
-    fail(lease: Lease<E>, delayMillis: number, error?: string): void {
+    /** Reports a delivery that has not succeeded. */
+    fail(lease: Lease<E>, failure: Failure): void {
         this.#end(lease);
         this.forget(lease);
-        this.#finishAfter(this.#nacks.add(lease.message.receipt, delayMillis, error), [lease]);
+        this.#finishAfter(this.#nacks.add(lease.message.receipt, failure), [lease]);
+    }
+
+    /** A cluster refuses a verdict until its upgrade is finished. The message must still keep its reason. */
+    async #report(receipts: readonly string[], failure: Failure): Promise<void> {
+        const outcomes = await this.#attempt(this.#requests.fail(receipts, failure, this.#options));
+        if (outcomes === undefined && failure.request !== 'nack') {
+            await this.#report(receipts, {...failure, request: 'nack'});
+        }
     }
 
     #finishAfter(request: Promise<unknown>, leases: readonly Lease<E>[]): void {

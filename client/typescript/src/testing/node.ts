@@ -6,12 +6,12 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {setTimeout} from 'node:timers/promises';
 import {wrapped, type Around, type Handler} from '../around.js';
-import {described} from '../consume.js';
 import type {ChangeEvent} from '../events.js';
 import type {Received} from '../groups.js';
 import type {Message} from '../leases.js';
 import {Nodes} from '../nodes.js';
 import {Transport} from '../transport.js';
+import {bodyOfFailure, failureOf} from '../verdicts.js';
 
 /** The node gives up after this time, and says why. A request is never repeated. */
 const ONCE = {holdMillis: 30_000, retryMillis: -1};
@@ -86,8 +86,8 @@ export async function resetNode(): Promise<void> {
 }
 
 /**
- * Calls the handler for each message that is committed or due, and resolves to the messages. It throws what the handler throws. That counts as a
- * failed delivery, and the next drain repeats it.
+ * Calls the handler for each message that is committed or due, and resolves to the messages. It throws what the handler throws. The next drain
+ * repeats that message, unless `Reject` has made it a dead letter.
  */
 export async function drain<E = ChangeEvent>(group: string, handler: Handler<E>, options: DrainOptions<E> = {}): Promise<Message<E>[]> {
     const work = wrapped(handler, options.around);
@@ -103,7 +103,8 @@ export async function drain<E = ChangeEvent>(group: string, handler: Handler<E>,
         try {
             await work(event, message);
         } catch (error) {
-            await Promise.allSettled([post(`/v1/groups/${group}/nack`, {receipts: [receipt], error: described(error)})]);
+            const failure = {...failureOf(error, deliveryCount), delayMillis: 0};
+            await Promise.allSettled([post(`/v1/groups/${group}/${failure.request}`, bodyOfFailure([receipt], failure))]);
             throw error;
         }
         handled.push(message);

@@ -31,9 +31,6 @@ final class Leases {
 
     private static final int MAX_RECEIPTS = 10_000;
 
-    /** The cluster stores no more. */
-    private static final int MAX_ERROR_CHARACTERS = 1_024;
-
     /** Longest wait of an acknowledgement for a receive that takes it along. */
     private static final long LINGER_MILLIS = 100;
 
@@ -342,11 +339,10 @@ final class Leases {
         return taken;
     }
 
-    /** Counts the delivery as failed. Does not wait for the response. */
-    void fail(String receipt, Duration delay, String error) {
+    /** Reports a delivery that has not succeeded. Does not wait for the response. */
+    void fail(String receipt, FailedDelivery failure) {
         held.remove(receipt);
-        String beginning = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARACTERS));
-        nacks.add(receipt, new Nacks.Reason(delay, beginning));
+        nacks.add(receipt, failure);
     }
 
     /** Waits until no more than this many failures are unreported. */
@@ -355,13 +351,17 @@ final class Leases {
     }
 
     /** Makes all first attempts at once. */
-    private void nack(Map<Nacks.Reason, List<String>> failed) {
-        Map<Nacks.Reason, CompletableFuture<Settled>> sent = new LinkedHashMap<>();
-        failed.forEach((reason, receipts) -> {
-            sent.put(reason, client.nackAsync(group, receipts, reason.delay(), reason.error()));
+    private void nack(Map<FailedDelivery, List<String>> failed) {
+        Map<FailedDelivery, CompletableFuture<Settled>> sent = new LinkedHashMap<>();
+        failed.forEach((failure, receipts) -> sent.put(failure, client.failAsync(group, receipts, failure)));
+        failed.forEach((failure, receipts) -> {
+            Optional<Settled> response = attempt(() -> Optional.ofNullable(sent.remove(failure))
+                    .orElseGet(() -> client.failAsync(group, receipts, failure)));
+            // A cluster refuses a verdict until its upgrade is finished. The message must still keep its reason.
+            if (response.isEmpty() && failure.request() != FailedDelivery.Request.NACK) {
+                attempt(() -> client.failAsync(group, receipts, failure.asNack()));
+            }
         });
-        failed.forEach((reason, receipts) -> attempt(() -> Optional.ofNullable(sent.remove(reason))
-                .orElseGet(() -> client.nackAsync(group, receipts, reason.delay(), reason.error()))));
     }
 
     private void extend() {

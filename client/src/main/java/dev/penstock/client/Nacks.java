@@ -1,6 +1,5 @@
 package dev.penstock.client;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,30 +10,27 @@ import java.util.function.Consumer;
 /** Failed deliveries that are to be reported. Those that come while requests are under way leave together afterwards. Thread-safe. */
 final class Nacks {
 
-    /** Receipts with the same reason share a request. */
-    record Reason(Duration delay, String error) {}
-
     private final Executor requests;
-    private final Consumer<Map<Reason, List<String>>> send;
-    private Map<Reason, List<String>> waiting = new LinkedHashMap<>();
+    private final Consumer<Map<FailedDelivery, List<String>>> send;
+    private Map<FailedDelivery, List<String>> waiting = new LinkedHashMap<>();
     private int unanswered;
     private boolean isClosed;
 
-    Nacks(Executor requests, Consumer<Map<Reason, List<String>>> send) {
+    Nacks(Executor requests, Consumer<Map<FailedDelivery, List<String>>> send) {
         this.requests = requests;
         this.send = send;
     }
 
-    synchronized void add(String receipt, Reason reason) {
+    synchronized void add(String receipt, FailedDelivery failure) {
         if (waiting.isEmpty()) {
             requests.execute(this::sendWaiting);
         }
-        waiting.computeIfAbsent(reason, first -> new ArrayList<>()).add(receipt);
+        waiting.computeIfAbsent(failure, first -> new ArrayList<>()).add(receipt);
         unanswered++;
     }
 
     private void sendWaiting() {
-        Map<Reason, List<String>> taken;
+        Map<FailedDelivery, List<String>> taken;
         synchronized (this) {
             taken = waiting;
             waiting = new LinkedHashMap<>();

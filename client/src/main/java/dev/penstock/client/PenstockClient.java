@@ -194,6 +194,10 @@ public final class PenstockClient {
         return settle(group, "/nack", Map.of("receipts", receipts, "delay", Json.duration(delay), "error", error));
     }
 
+    CompletableFuture<Settled> failAsync(String group, List<String> receipts, FailedDelivery failure) {
+        return settle(group, failure.request().path, failure.body(receipts));
+    }
+
     /** Releases messages that were not handled, so that their deliveries do not count. */
     public Settled release(String group, List<String> receipts) {
         return await(releaseAsync(group, receipts));

@@ -24,9 +24,6 @@ public final class ThrowawayNode implements AutoCloseable {
 
     private static final long POLL_MILLIS = 50;
 
-    /** The cluster stores no more of an error. */
-    private static final int MAX_ERROR_CHARACTERS = 1_024;
-
     private final Process process;
     private final Map<String, String> variables;
     private final PenstockClient client;
@@ -142,8 +139,8 @@ public final class ThrowawayNode implements AutoCloseable {
     }
 
     /**
-     * Calls the handler on this thread for each message that is committed or due, and returns the messages. It throws what the handler throws. That
-     * counts as a failed delivery, and the next drain repeats it.
+     * Calls the handler on this thread for each message that is committed or due, and returns the messages. It throws what the handler throws. The
+     * next drain repeats that message, unless {@link Reject} has made it a dead letter.
      */
     public List<Message> drain(String group, MessageHandler handler) throws Exception {
         return drain(group, handler, Around.NOTHING, true);
@@ -173,12 +170,11 @@ public final class ThrowawayNode implements AutoCloseable {
     }
 
     private void report(String group, Message message, Throwable failure) {
-        String text = failure.toString();
-        String error = text.substring(0, Math.min(text.length(), MAX_ERROR_CHARACTERS));
+        FailedDelivery failed = FailedDelivery.of(message, failure).withoutDelay();
         try {
             post(
-                    Requests.groupPath(group, "/nack"),
-                    Map.of("receipts", List.of(message.receipt()), "error", error),
+                    Requests.groupPath(group, failed.request().path),
+                    failed.body(List.of(message.receipt())),
                     JsonNode.class);
         } catch (PenstockException e) {
             failure.addSuppressed(e);

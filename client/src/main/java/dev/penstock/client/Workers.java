@@ -1,6 +1,5 @@
 package dev.penstock.client;
 
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +18,6 @@ final class Workers {
 
     /** A handler waits only while more failures than this are unreported, which limits the requests when everything fails. */
     private static final int UNREPORTED_FAILURES = 32;
-
-    private static final ExponentialBackoff REDELIVERY_BACKOFF = new ExponentialBackoff(1_000, 300_000);
 
     /** The longest wait for instant handlers, whose acknowledgements the next receive takes along. It is short, because one may turn slow. */
     private static final long FINISH_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -143,9 +140,11 @@ final class Workers {
         }
     }
 
-    private void fail(Message message, Throwable error) {
-        Duration delay = Duration.ofMillis(REDELIVERY_BACKOFF.delayMillis(message.deliveryCount()));
-        leases.fail(message.receipt(), delay, error.toString());
+    private void fail(Message message, Throwable error, FailedDelivery failure) {
+        leases.fail(message.receipt(), failure);
+        if (failure.request() == FailedDelivery.Request.RETRY_LATER) {
+            return;
+        }
         try {
             options.onError().accept(error, message);
         } catch (RuntimeException | Error e) {
@@ -246,9 +245,14 @@ final class Workers {
             if (isGivenUp || state == Call.State.STOPPED) {
                 return false;
             }
-            error = state == Call.State.TIMED_OUT ? timedOut().initCause(error) : error;
+            boolean isLate = state == Call.State.TIMED_OUT;
+            error = isLate ? timedOut().initCause(error) : error;
             if (error != null) {
-                fail(message, error);
+                // A handler can mistake its interruption for a reason to reject the message.
+                fail(
+                        message,
+                        error,
+                        isLate ? FailedDelivery.counted(message, error) : FailedDelivery.of(message, error));
                 leases.awaitFailures(lastDeliveries.isLast(message) ? 0 : UNREPORTED_FAILURES);
             }
             return error == null;
@@ -267,7 +271,7 @@ final class Workers {
             if (running.ignoresTimeout(nowNanos) && running.end() != Call.State.OVER) {
                 TimeoutException error = timedOut();
                 error.setStackTrace(thread.getStackTrace());
-                fail(running.message(), error);
+                fail(running.message(), error, FailedDelivery.counted(running.message(), error));
                 leaveLane();
                 all.remove(this);
                 start(inbox);

@@ -113,7 +113,7 @@ class ReadAheadTest {
             sent.join();
             return new FakeNode.Response(200, "{\"results\":[]}", List.of());
         });
-        leases.fail("other", Duration.ZERO, "failed");
+        leases.fail("other", new FailedDelivery(FailedDelivery.Request.NACK, Duration.ZERO, "failed"));
         leases.ackInOrder("run.0");
         leases.ackInOrder("run.2");
         leases.ack("run.1");

@@ -9,6 +9,8 @@ import dev.penstock.client.Message;
 import dev.penstock.client.MessageHandler;
 import dev.penstock.client.PenstockExtension;
 import dev.penstock.client.ReceiveOptions;
+import dev.penstock.client.Reject;
+import dev.penstock.client.RetryLater;
 import dev.penstock.client.SampleMessage;
 import dev.penstock.client.ThrowawayNode;
 import dev.penstock.testkit.TestPostgres;
@@ -79,6 +81,24 @@ class PenstockExtensionIT {
                         .receive("changes", ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(30)))
                         .messages())
                 .hasSize(1);
+    }
+
+    @Test
+    void shouldApplyTheVerdictsOfAHandler(ThrowawayNode node) throws Exception {
+        postgres.execute("insert into orders values (1)");
+        MessageHandler later = message -> {
+            throw new RetryLater(Duration.ofHours(1), "delivery " + message.deliveryCount());
+        };
+        MessageHandler reject = message -> {
+            throw new Reject("no such customer");
+        };
+
+        assertThatThrownBy(() -> node.drain("changes", later)).hasMessage("delivery 1");
+        assertThatThrownBy(() -> node.drain("changes", later)).hasMessage("delivery 1");
+        assertThatThrownBy(() -> node.drain("changes", reject)).isInstanceOf(Reject.class);
+
+        assertThat(node.drain("changes", reject)).isEmpty();
+        assertThat(node.client().group("changes").deadLetters()).isOne();
     }
 
     @Test
