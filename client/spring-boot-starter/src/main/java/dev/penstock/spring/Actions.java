@@ -9,8 +9,9 @@ import java.util.Optional;
  * The actions that a listener takes. Immutable.
  *
  * @param taken empty if it takes everything, which includes the messages of a format and actions that this version does not know
+ * @param areNamed whether the annotation has named them
  */
-record Actions(List<String> taken) {
+record Actions(List<String> taken, boolean areNamed) {
 
     private static final String GAP = "gap";
     private static final List<String> ALL =
@@ -41,7 +42,7 @@ record Actions(List<String> taken) {
                     "expected a parameter for the Event too, because a row alone does not tell the actions " + taken
                             + " apart");
         }
-        return new Actions(taken);
+        return new Actions(taken, !named.isEmpty());
     }
 
     /** Says why a listener cannot consume the group, and what helps. */
@@ -65,6 +66,14 @@ record Actions(List<String> taken) {
                         + "; name only the former as the actions in the filter of the group, or handle the latter and name them in the annotation");
     }
 
+    /** Returns the named actions that the group does not deliver. They are no reason to refuse it, because a listener must take an action first. */
+    List<String> missingIn(GroupInfo group) {
+        List<String> delivered = deliveredBy(group);
+        return taken.stream()
+                .filter(action -> areNamed && !action.equals(GAP) && !delivered.contains(action))
+                .toList();
+    }
+
     /** Says why the listener does not get the event. Every group gets gaps, and a filter can change while its consumer runs. */
     Optional<String> refusal(Event event) {
         if (taken.isEmpty() || taken.contains(event.action())) {
@@ -72,7 +81,7 @@ record Actions(List<String> taken) {
         }
         if (event.action().equals(GAP)) {
             return Optional.of(
-                    "has missed changes, because the stream has a gap; make up for them, and then discard this dead letter");
+                    "has missed changes, because the stream has a gap; make up for them, and then purge this dead letter");
         }
         // In the message of a format, the member can be a column.
         String seen = ALL.contains(event.action()) ? "the action " + event.action() : "none of them";

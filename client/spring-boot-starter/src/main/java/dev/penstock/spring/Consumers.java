@@ -89,6 +89,11 @@ final class Consumers implements SmartLifecycle {
             options.onGroup().accept(group);
             LOG.info(listener.name() + " consumes the group '" + listener.group() + "' with a concurrency of "
                     + options.concurrency());
+            List<String> missing = listener.actions().missingIn(group);
+            if (!missing.isEmpty()) {
+                LOG.warn(
+                        listener.name() + " gets no " + missing + " until the filter of its group names these actions");
+            }
         };
         GroupConsumer consumer = found.consumer(listener.group(), listener.handler(), options.onGroup(check));
         byGroup.put(listener.group(), consumer);

@@ -46,6 +46,16 @@ class ActionsTest {
     }
 
     @Test
+    void shouldAcceptButTellThatTheGroupLacksANamedAction() throws IOException {
+        GroupInfo inserts = new GroupInfo(json("{`filter`: {`actions`: [`insert`]}}"));
+        Actions named = Actions.of(List.of("insert", "delete", "gap"), false, true);
+
+        assertThat(named.mismatch(inserts)).isEmpty();
+        assertThat(named.missingIn(inserts)).containsExactly("delete");
+        assertThat(OF_ROW.missingIn(inserts)).isEmpty();
+    }
+
+    @Test
     void shouldPassAGapOnlyToAListenerThatTakesIt() throws IOException {
         Event gap = new Event(json("{`action`: `gap`}"));
 
