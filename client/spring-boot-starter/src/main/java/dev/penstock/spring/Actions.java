@@ -2,6 +2,9 @@ package dev.penstock.spring;
 
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupInfo;
+import dev.penstock.client.MessageHandler;
+import dev.penstock.client.Reject;
+import dev.penstock.client.RowMappingException;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,6 +75,25 @@ record Actions(List<String> taken, boolean areNamed) {
         return taken.stream()
                 .filter(action -> areNamed && !action.equals(GAP) && !delivered.contains(action))
                 .toList();
+    }
+
+    /** Returns a handler that rejects what no further delivery can help, because that would block the later changes of its row. */
+    MessageHandler guarding(String listener, MessageHandler handler) {
+        return message -> {
+            Optional<String> refusal = refusal(message.event());
+            if (refusal.isPresent()) {
+                throw new Reject(listener + " " + refusal.get());
+            }
+            try {
+                handler.handle(message);
+            } catch (RowMappingException e) {
+                if (!message.event().action().equals("delete")) {
+                    throw e;
+                }
+                throw new Reject(
+                        listener + " cannot map a delete, which by default has only the key: " + e.getMessage(), e);
+            }
+        };
     }
 
     /** Says why the listener does not get the event. Every group gets gaps, and a filter can change while its consumer runs. */

@@ -1,13 +1,18 @@
 package dev.penstock.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupInfo;
+import dev.penstock.client.Message;
+import dev.penstock.client.MessageHandler;
+import dev.penstock.client.SampleMessage;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +58,23 @@ class ActionsTest {
         assertThat(named.mismatch(inserts)).isEmpty();
         assertThat(named.missingIn(inserts)).containsExactly("delete");
         assertThat(OF_ROW.missingIn(inserts)).isEmpty();
+    }
+
+    record Order(long id, String status) {}
+
+    @ParameterizedTest
+    @CsvSource({"update, Reject", "delete, Reject", "insert, RowMappingException"})
+    void shouldRejectAnotherActionAndADeleteThatDoesNotFit(String action, String thrown) {
+        MessageHandler handler = Actions.of(List.of("insert", "delete"), true, true)
+                .guarding(
+                        "listener",
+                        message -> assertThat(message.event().row(Order.class)).isNull());
+        Message onlyKey = SampleMessage.of("public.orders", Map.of("id", 7))
+                .action(action)
+                .build();
+
+        assertThat(catchThrowable(() -> handler.handle(onlyKey)).getClass().getSimpleName())
+                .isEqualTo(thrown);
     }
 
     @Test
