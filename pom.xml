@@ -74,6 +74,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- Jackson 3 is another library with other packages, and the released Java client returns trees of Jackson 2. -->
     <jackson.version>2.23.1</jackson.version>
+    <jackson-3.version>3.3.0</jackson-3.version>
     <jedis.version>8.0.2</jedis.version>
     <jnats.version>2.27.0</jnats.version>
     <!-- Version 3 reads only trees of Jackson 3. -->
@@ -817,9 +818,9 @@
                       <exclude>org.junit.vintage:*</exclude>
                       <!-- slf4j only. -->
                       <exclude>commons-logging:*</exclude>
-                      <!-- One Jackson line only: 2.x. -->
-                      <exclude>tools.jackson:*</exclude>
-                      <exclude>tools.jackson.*:*</exclude>
+                      <!-- We ship only Jackson 2. The client compiles against Jackson 3 for applications that have it. -->
+                      <exclude>tools.jackson*:*:*:*:compile</exclude>
+                      <exclude>tools.jackson*:*:*:*:runtime</exclude>
                       <exclude>org.codehaus.jackson:*</exclude>
                       <!-- The AWS SDK sends its requests through our HTTP client, so its own are for tests only. -->
                       <exclude>software.amazon.awssdk:*-client:*:*:compile</exclude>

@@ -19,6 +19,13 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- Only for applications that have Jackson 3 and map rows with it, such as those of Spring Boot 4. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson-3.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- Only for PenstockExtension, whose users have their own JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -1,6 +1,7 @@
 package dev.penstock.broker;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.penstock.base.Released;
 import dev.penstock.client.PenstockClient;
@@ -11,6 +12,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -40,6 +42,10 @@ class ReleasedClassesTest {
                 .importUrl(member.getProtectionDomain().getCodeSource().getLocation())
                 .getPackage(member.getPackageName())
                 .getClasses()) {
+            // The hidden classes for Jackson 3 cannot be loaded without it.
+            if (Collections.disjoint(found.getModifiers(), Set.of(JavaModifier.PUBLIC, JavaModifier.PROTECTED))) {
+                continue;
+            }
             Class<?> type = found.reflect();
             if (type.isArray() || !isOpen(type)) {
                 continue;

@@ -38,7 +38,12 @@ public record Event(ObjectNode json) {
 
     /** Maps the message of a format or a body, as {@link #row(Class)} maps a row. */
     public <T extends Record> T body(Class<T> type) {
-        return new RowMapping(this, RowMapping.Part.BODY).map(body(), type);
+        return EventMapper.standard().body(this, type);
+    }
+
+    /** Does the same for any class that Jackson can make, with the arguments of a generic one. */
+    public <T> T body(Class<T> type, Class<?>... typeArguments) {
+        return EventMapper.standard().body(this, type, typeArguments);
     }
 
     /** In any other message, {@code id} may be a column. */
@@ -69,12 +74,17 @@ public record Event(ObjectNode json) {
 
     /**
      * Maps the row to a record, with exact numbers and times. The component {@code createdAt} takes the column of that name,
-     * or {@code created_at}. Columns without a component are ignored.
+     * or {@code created_at}. Columns without a component are ignored. {@link EventMapper} does this with a Jackson of yours.
      *
      * @throws RowMappingException if a value does not fit, or if the event lacks a column whose component is no {@link Column}
      */
     public <T extends Record> T row(Class<T> type) {
-        return new RowMapping(this, RowMapping.Part.ROW).map(row(), type);
+        return EventMapper.standard().row(this, type);
+    }
+
+    /** Does the same for any class that Jackson can make, with the arguments of a generic one. */
+    public <T> T row(Class<T> type, Class<?>... typeArguments) {
+        return EventMapper.standard().row(this, type, typeArguments);
     }
 
     /** The row as values of the JDK: strings, booleans, Long, BigInteger, BigDecimal, lists, maps and null. Unmodifiable; empty without a row. */
@@ -94,7 +104,12 @@ public record Event(ObjectNode json) {
 
     /** Maps the old values as {@link #row(Class)} does. A column that may not have changed needs a {@link Column}. */
     public <T extends Record> T changes(Class<T> type) {
-        return new RowMapping(this, RowMapping.Part.CHANGES).map(changes(), type);
+        return EventMapper.standard().changes(this, type);
+    }
+
+    /** Does the same for any class that Jackson can make, with the arguments of a generic one. */
+    public <T> T changes(Class<T> type, Class<?>... typeArguments) {
+        return EventMapper.standard().changes(this, type, typeArguments);
     }
 
     /** The old values, in the form of {@link #rowAsMap}. */
@@ -148,7 +163,12 @@ public record Event(ObjectNode json) {
 
     /** Maps the key as {@link #row(Class)} does. */
     public <T extends Record> T key(Class<T> type) {
-        return new RowMapping(this, RowMapping.Part.KEY).map(key(), type);
+        return EventMapper.standard().key(this, type);
+    }
+
+    /** Does the same for any class that Jackson can make, with the arguments of a generic one. */
+    public <T> T key(Class<T> type, Class<?>... typeArguments) {
+        return EventMapper.standard().key(this, type, typeArguments);
     }
 
     /** The key, in the form of {@link #rowAsMap}. */

@@ -2,8 +2,10 @@ package dev.penstock.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -15,19 +17,20 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Converts single values of columns to Java's types, without rounding. Stateless. */
 final class Scalars {
 
     /** @param read throws if the value is not what is expected */
-    record Conversion(String expected, Function<JsonNode, Object> read) {}
+    private record Conversion(String expected, Function<JsonNode, Object> read) {}
 
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
     private static final String TIMESTAMPTZ = "a timestamptz of the years 1 to 9999 (a timestamp needs LocalDateTime)";
@@ -43,6 +46,10 @@ final class Scalars {
     private static final Map<Class<?>, Conversion> BY_TYPE = Map.ofEntries(
             entry(String.class, "a single value (a document needs a record or a Map)", Scalars::text),
             entry(Boolean.class, "a boolean", value -> checked(value.isBoolean(), value.booleanValue())),
+            entry(
+                    Byte.class,
+                    "a whole number of 8 bits",
+                    value -> decimal(value).byteValueExact()),
             entry(
                     Short.class,
                     "a whole number of 16 bits",
@@ -80,13 +87,63 @@ final class Scalars {
 
     private Scalars() {}
 
-    static Optional<Conversion> to(Class<?> type) {
-        if (type.isEnum()) {
-            List<Enum<?>> constants = Arrays.asList((Enum<?>[]) type.getEnumConstants());
-            return Optional.of(new Conversion("one of " + constants, value -> constant(constants, text(value))));
+    /** Returns the reader of a type that takes a value of Postgres, which throws only {@link Misfit}. Jackson reads all other types. */
+    static Optional<Function<JsonNode, @Nullable Object>> reader(Class<?> type) {
+        if (type == Object.class) {
+            return Optional.of(PlainValues::of);
         }
-        return Optional.ofNullable(
-                BY_TYPE.get(MethodType.methodType(type).wrap().returnType()));
+        Conversion conversion = BY_TYPE.get(MethodType.methodType(type).wrap().returnType());
+        if (conversion != null) {
+            return Optional.of(value -> convert(value, type, conversion));
+        }
+        // Jackson reads the elements of such arrays itself, and would round them.
+        return type.isArray() && type.componentType().isPrimitive()
+                ? reader(type.componentType()).map(element -> value -> array(value, type.componentType(), element))
+                : Optional.empty();
+    }
+
+    /** Returns the value of a member that Jackson ignores. */
+    static @Nullable Object unset(Class<?> type) {
+        return type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0) : null;
+    }
+
+    /** Finds the constant for a label that Jackson does not know, such as {@code ON_HOLD} for {@code on hold}. */
+    static Optional<Object> constant(Class<?> type, String label) {
+        String usual = label.toUpperCase(Locale.ROOT).replace(' ', '_').replace('-', '_');
+        Object[] constants = type.isEnum() ? type.getEnumConstants() : new Object[0];
+        return Stream.of(label, usual)
+                .flatMap(name -> Arrays.stream(constants)
+                        .filter(one -> ((Enum<?>) one).name().equals(name)))
+                .findFirst();
+    }
+
+    private static @Nullable Object convert(JsonNode value, Class<?> type, Conversion conversion) {
+        if (value.isNull() && type.isPrimitive()) {
+            throw Misfit.unfit("is NULL, which the type " + type + " cannot hold; use its wrapper or Optional");
+        }
+        try {
+            return value.isNull() ? null : conversion.read().apply(value);
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException quotesTheValue) {
+            throw Misfit.unfit("does not fit " + type.getSimpleName() + ", which takes " + conversion.expected());
+        }
+    }
+
+    private static @Nullable Object array(JsonNode value, Class<?> of, Function<JsonNode, @Nullable Object> element) {
+        if (value.isNull()) {
+            return null;
+        }
+        if (!value.isArray()) {
+            throw Misfit.unfit("is no array");
+        }
+        Object array = Array.newInstance(of, value.size());
+        for (int i = 0; i < value.size(); i++) {
+            try {
+                Array.set(array, i, element.apply(value.path(i)));
+            } catch (Misfit misfit) {
+                throw misfit.below("[" + i + "]");
+            }
+        }
+        return array;
     }
 
     private static Map.Entry<Class<?>, Conversion> entry(
@@ -118,17 +175,6 @@ final class Scalars {
     private static byte[] bytes(JsonNode value) {
         String hex = checked(text(value).startsWith("\\x"), text(value));
         return HexFormat.of().parseHex(hex, 2, hex.length());
-    }
-
-    private static Enum<?> constant(List<Enum<?>> constants, String label) {
-        String usual = label.toUpperCase(Locale.ROOT).replace(' ', '_').replace('-', '_');
-        return constants.stream()
-                .filter(one -> one.name().equals(label))
-                .findFirst()
-                .or(() -> constants.stream()
-                        .filter(one -> one.name().equals(usual))
-                        .findFirst())
-                .orElseThrow(IllegalArgumentException::new);
     }
 
     private static <T> T checked(boolean fits, T value) {
