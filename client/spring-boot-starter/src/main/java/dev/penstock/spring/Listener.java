@@ -2,19 +2,24 @@ package dev.penstock.spring;
 
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Event;
+import dev.penstock.client.EventMapper;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.Message;
 import dev.penstock.client.MessageHandler;
+import dev.penstock.client.RowMappingException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
@@ -36,7 +41,8 @@ record Listener(String group, Actions actions, ConsumeOptions options, MessageHa
             Method method,
             PenstockListener annotation,
             ConsumeOptions options,
-            UnaryOperator<String> placeholders) {
+            UnaryOperator<String> placeholders,
+            Supplier<EventMapper> mapper) {
         try {
             check(method, AopUtils.getTargetClass(bean));
             String group = placeholders.apply(annotation.value());
@@ -46,9 +52,9 @@ record Listener(String group, Actions actions, ConsumeOptions options, MessageHa
                     group,
                     actions,
                     with(options, placeholders.apply(annotation.concurrency())),
-                    handler(bean, method, actions),
+                    handler(bean, method, actions, mapper),
                     method);
-        } catch (IllegalArgumentException | IllegalStateException e) {
+        } catch (IllegalArgumentException | IllegalStateException | RowMappingException e) {
             throw new IllegalStateException(nameOf(method) + " cannot be used: " + e.getMessage(), e);
         }
     }
@@ -93,9 +99,9 @@ record Listener(String group, Actions actions, ConsumeOptions options, MessageHa
         return Actions.of(named, !EVENT_TYPES.containsAll(types), types.stream().anyMatch(EVENT_TYPES::contains));
     }
 
-    private static MessageHandler handler(Object bean, Method method, Actions actions) {
+    private static MessageHandler handler(Object bean, Method method, Actions actions, Supplier<EventMapper> mapper) {
         List<Function<Message, Object>> arguments = IntStream.range(0, method.getParameterCount())
-                .mapToObj(index -> argument(new MethodParameter(method, index)))
+                .mapToObj(index -> argument(new MethodParameter(method, index), AopUtils.getTargetClass(bean), mapper))
                 .toList();
         Method callable = AopUtils.selectInvocableMethod(method, bean.getClass());
         callable.setAccessible(true);
@@ -121,24 +127,16 @@ record Listener(String group, Actions actions, ConsumeOptions options, MessageHa
         }
     }
 
-    private static Function<Message, Object> argument(MethodParameter parameter) {
+    private static Function<Message, Object> argument(
+            MethodParameter parameter, Class<?> owner, Supplier<EventMapper> mapper) {
         if (parameter.getParameterType() == Message.class) {
             return message -> message;
         }
         if (parameter.getParameterType() == Event.class) {
             return Message::event;
         }
-        return row(parameter).compose(Message::event);
-    }
-
-    private static Function<Event, Object> row(MethodParameter parameter) {
-        Class<?> type = parameter.getParameterType();
-        require(
-                type.isRecord(),
-                "expected a record for the row, or the Event or Message of dev.penstock.client, but a parameter is a "
-                        + type.getName());
-        Class<? extends Record> row = type.asSubclass(Record.class);
-        return event -> event.row(row);
+        Type row = GenericTypeResolver.resolveType(parameter.getGenericParameterType(), owner);
+        return mapper.get().rows(row).compose(Message::event);
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -1,6 +1,7 @@
 package dev.penstock.spring;
 
 import dev.penstock.client.ConsumeOptions;
+import dev.penstock.client.EventMapper;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -181,6 +182,6 @@ final class Listeners implements BeanPostProcessor, SmartInitializingSingleton {
                 .stopTimeout(Binder.get(environment)
                         .bind(SHUTDOWN_TIMEOUT, Duration.class)
                         .orElse(DEFAULT_SHUTDOWN_TIMEOUT));
-        return Listener.of(bean, method, annotation, options, placeholders);
+        return Listener.of(bean, method, annotation, options, placeholders, () -> beans.getBean(EventMapper.class));
     }
 }

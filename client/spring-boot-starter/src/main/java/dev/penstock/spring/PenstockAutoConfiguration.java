@@ -1,5 +1,6 @@
 package dev.penstock.spring;
 
+import dev.penstock.client.EventMapper;
 import dev.penstock.client.PenstockClient;
 import java.util.List;
 import org.apache.commons.logging.Log;
@@ -18,6 +19,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /** Adds the client, a consumer for each {@link PenstockListener}, and with Actuator a health indicator. */
 @AutoConfiguration
@@ -28,6 +30,11 @@ public final class PenstockAutoConfiguration {
     private static final String CLIENT = "penstockClient";
     private static final String HEALTH_ENABLED = "management.health.penstock.enabled";
     private static final List<String> TEST_PACKAGES = List.of("org.junit.", "org.testng.", "org.springframework.test.");
+
+    /** The types of the application's mapper. Boot 4 makes the first and Boot 3 the second, and an application of Boot 4 may have both. */
+    private static final List<String> JACKSONS =
+            List.of("tools.jackson.databind.json.JsonMapper", "com.fasterxml.jackson.databind.ObjectMapper");
+
     private static final Log LOG = LogFactory.getLog(PenstockAutoConfiguration.class);
 
     PenstockAutoConfiguration() {}
@@ -38,6 +45,23 @@ public final class PenstockAutoConfiguration {
     @ConditionalOnMissingBean
     PenstockClient penstockClient(PenstockProperties properties) {
         return properties.client();
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    EventMapper penstockEventMapper(ConfigurableListableBeanFactory beans) {
+        ClassLoader loader = beans.getBeanClassLoader();
+        for (String type : JACKSONS) {
+            Object jackson = ClassUtils.isPresent(type, loader)
+                    ? beans.getBeanProvider(ClassUtils.resolveClassName(type, loader))
+                            .getIfUnique()
+                    : null;
+            if (jackson != null) {
+                return EventMapper.using(jackson);
+            }
+        }
+        return EventMapper.standard();
     }
 
     @Bean

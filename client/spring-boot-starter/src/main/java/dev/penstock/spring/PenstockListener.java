@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Makes a method of a bean the handler of a group. The method returns void, and takes any of a {@link dev.penstock.client.Message}, an
- * {@link dev.penstock.client.Event} and a record for the row. It is called through the proxy of its bean, so a message is acknowledged after the
+ * {@link dev.penstock.client.Event} and a record or another class for the row. It is called through the proxy of its bean, so a message is acknowledged after the
  * commit of a transactional method. All members may have placeholders.
  */
 @Target(ElementType.METHOD)

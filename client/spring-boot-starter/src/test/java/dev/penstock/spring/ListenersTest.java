@@ -3,12 +3,15 @@ package dev.penstock.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Event;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.SampleMessage;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +45,29 @@ class ListenersTest {
     static class Text {
         @PenstockListener("a")
         void handle(String row) {}
+    }
+
+    record Keyed<T>(T id) {}
+
+    static class Unmade {
+        @PenstockListener("a")
+        void handle(Keyed<Runnable> row) {}
+    }
+
+    static class Base<T> {
+        final List<Keyed<T>> seen = new ArrayList<>();
+
+        @PenstockListener("a")
+        void handle(Keyed<T> row) {
+            seen.add(row);
+        }
+    }
+
+    static class Generic extends Base<BigDecimal> {}
+
+    interface OtherName {
+        @JsonProperty("order_no")
+        Object id();
     }
 
     static class Final {
@@ -132,9 +158,23 @@ class ListenersTest {
                 .containsExactly(3, 5);
     }
 
+    @Test
+    void shouldMapAGenericRowWithTheJacksonOfTheApplication() throws Exception {
+        context.registerBean(ObjectMapper.class, () -> new ObjectMapper().addMixIn(Keyed.class, OtherName.class));
+        start(Generic.class, Map.of());
+        Listener listener = context.getBean(Listeners.class).byGroup().get("a");
+
+        listener.handler()
+                .handle(SampleMessage.of("public.orders", Map.of("order_no", "7.0"))
+                        .build());
+
+        assertThat(context.getBean(Generic.class).seen).containsExactly(new Keyed<>(new BigDecimal("7.0")));
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "Text, a parameter is a java.lang.String",
+        "Text, no row can become a java.lang.String",
+        "Unmade, cannot make a java.lang.Runnable",
         "Final, static or final",
         "Later, a void method",
         "Elsewhere, without @Async",

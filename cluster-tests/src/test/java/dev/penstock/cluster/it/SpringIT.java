@@ -56,10 +56,19 @@ class SpringIT {
 
                 record Tree(%1$s.databind.JsonNode doc) {}
 
+                /** Only the application's mapper finds this constructor. */
+                static class Plain {
+                    final Map<String, Object> doc;
+
+                    public Plain(Map<String, Object> doc, Column<String> absent) {
+                        this.doc = absent.isPresent() ? Map.of() : doc;
+                    }
+                }
+
                 @org.junit.jupiter.api.Test
-                void writesRows(@Autowired %1$s.databind.ObjectMapper json, @Value("${PENSTOCK_URL}") String url) throws Exception {
+                void writesRows(@Autowired %1$s.databind.ObjectMapper json, @Autowired EventMapper rows, @Value("${PENSTOCK_URL}") String url) throws Exception {
                     Event event = SampleMessage.of("public.orders", Map.of("doc", Map.of("tags", List.of("red", new java.math.BigDecimal("0.1234567890123456789"))))).build().event();
-                    for (Object row : List.of(event.rowAsMap(), event.row(Row.class), event.row(Tree.class), event.row())) {
+                    for (Object row : List.of(event.rowAsMap(), event.row(Row.class), event.row(Tree.class), event.row(), rows.row(event, Tree.class), new Row(rows.row(event, Plain.class).doc))) {
                         assertThat(json.writeValueAsString(row)).isEqualTo(event.rowAsJson());
                     }
                     assertThat(json.writeValueAsString(event)).isEqualTo(event.toString());
