@@ -49,14 +49,14 @@ final class Misfit extends RuntimeException {
      */
     static Misfit of(Exception failure, @Nullable Class<?> target, boolean inConstructor) {
         Throwable cause = failure;
-        while (cause.getCause() != null && !(inConstructor && cause instanceof RuntimeException && cause != failure)) {
+        while (cause.getCause() != null) {
             cause = cause.getCause();
-        }
-        if (cause instanceof Misfit ours) {
-            return ours;
-        }
-        if (inConstructor && cause != failure && cause instanceof RuntimeException thrown) {
-            return new Misfit(new Thrown(thrown));
+            if (cause instanceof Misfit ours) {
+                return ours;
+            }
+            if (inConstructor && cause instanceof RuntimeException thrown) {
+                return new Misfit(new Thrown(thrown));
+            }
         }
         return unfit(problem(failure, cause, target));
     }

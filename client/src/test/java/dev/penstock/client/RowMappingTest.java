@@ -332,6 +332,7 @@ class RowMappingTest {
     @Test
     void shouldThrowWhatAConstructorThrows() {
         record Positive(long id) {
+            @SuppressWarnings("UnusedMethod") // Jackson calls it
             Positive {
                 throw new ArithmeticException("refused");
             }
