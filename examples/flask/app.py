@@ -1,18 +1,17 @@
 """Writes an invoice for each purchase, in a span that continues the trace of the purchase."""
 
-import json
 import os
-from contextlib import contextmanager
 
-from flask import Flask
+from flask import Flask, g
 from flask_sqlalchemy import SQLAlchemy
-from opentelemetry import propagate, trace
+from opentelemetry import trace
 from penstock import PenstockClient
-from sqlalchemy import func, select
+from penstock.sqlalchemy import write_context
 
 app = Flask(__name__)
 app.config["SQLALCHEMY_DATABASE_URI"] = os.environ["DATABASE_URL"].replace("postgresql:", "postgresql+psycopg:", 1)
 db = SQLAlchemy(app)
+write_context(user=lambda: g.get("user") if g else None)
 tracer = trace.get_tracer(__name__)
 
 
@@ -24,26 +23,17 @@ class Invoice(db.Model):
     purchase_id = db.Column(db.Integer, primary_key=True)
 
 
-def pass_on_trace():
-    carrier = {}
-    propagate.inject(carrier)
-    db.session.execute(select(func.pg_logical_emit_message(True, "penstock:context", json.dumps(carrier))))
-
-
 @app.post("/purchases")
 @tracer.start_as_current_span("buy")
 def buy():
-    pass_on_trace()
+    g.user = "ann"  # A real application has a login for this.
     db.session.add(Purchase())
     db.session.commit()
     return "", 201
 
 
-@contextmanager
 def job(message):
-    parent = propagate.extract(message.event.metadata.get("context", {}))
-    with tracer.start_as_current_span("write invoice", parent, trace.SpanKind.CONSUMER), app.app_context():
-        yield
+    return app.app_context()
 
 
 def write_invoice(message):

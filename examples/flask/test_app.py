@@ -16,11 +16,24 @@ provider.add_span_processor(SimpleSpanProcessor(spans))
 trace.set_tracer_provider(provider)
 
 
-def test_invoice_continues_the_trace(penstock):
+def test_purchase_names_its_user(penstock):
+    app.test_client().post("/purchases")
+
+    [message] = penstock.drain("invoices", write_invoice, around=job)
+
+    assert message.event.metadata["context"]["user"] == "ann"
+
+
+def test_invoice_continues_the_trace(penstock, monkeypatch):
+    def write_and_stop(message):
+        os.kill(os.getpid(), signal.SIGTERM)
+        write_invoice(message)
+
+    monkeypatch.setattr("app.write_invoice", write_and_stop)
     spans.clear()
     app.test_client().post("/purchases")
 
-    penstock.drain("invoices", write_invoice, around=job)
+    app.test_cli_runner().invoke(args="work", catch_exceptions=False)
 
     purchase, invoice = spans.get_finished_spans()
     assert (invoice.context.trace_id, invoice.parent.span_id) == (purchase.context.trace_id, purchase.context.span_id)

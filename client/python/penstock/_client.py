@@ -16,6 +16,7 @@ from ._health import LOG, Health, OnState, QuietLog
 from ._leases import MAX_BATCH, Limits
 from ._nodes import parse_urls
 from ._signals import stop_signals
+from ._spans import traced
 from ._threads import Flag, Loop, has_running_loop, in_thread
 from ._transport import OnRetry, Transport
 
@@ -102,9 +103,8 @@ class PenstockClient:
         _check(group, on_error, _ignore if on_retry is None else on_retry, on_state)
         limits = Limits(concurrency, batch, timeout_seconds)
         with stop_signals() if stop is None else nullcontext(stop) as flag, closing(Loop()) as loop:
-            work = Work(
-                Wrapped(handler, around), limits, on_error, loop, flag.is_set, Health(group, on_retry, on_state)
-            )
+            wrapped = traced(group, Wrapped(handler, around))
+            work = Work(wrapped, limits, on_error, loop, flag.is_set, Health(group, on_retry, on_state))
             consume(self._transport(work.health.failed), group, work)
 
     async def consume_async(
@@ -130,7 +130,8 @@ class PenstockClient:
         cancelled = threading.Event()
         loop = Loop(asyncio.get_running_loop())
         is_stopped = _any_set(stop, cancelled)
-        work = Work(Wrapped(handler, around), limits, on_error, loop, is_stopped, Health(group, on_retry, on_state))
+        wrapped = traced(group, Wrapped(handler, around))
+        work = Work(wrapped, limits, on_error, loop, is_stopped, Health(group, on_retry, on_state))
         await in_thread("consumer", lambda: consume(self._transport(work.health.failed), group, work), cancelled)
 
     def stream(

@@ -4,6 +4,7 @@ import type {GroupRequests} from './groups.js';
 import {Health, type Observers} from './health.js';
 import {Leases, type Lane, type Lease, type Message} from './leases.js';
 import {MAX_BATCH} from './pace.js';
+import {traced} from './spans.js';
 import {failureOf} from './verdicts.js';
 import {endsWithin, isAborted, onAbort, Watchdog} from './watchdog.js';
 
@@ -44,7 +45,7 @@ export async function consume<E>(
     if (!(timeoutMillis >= 0 && timeoutMillis <= MAX_TIMEOUT_MILLIS)) {
         throw new RangeError(`expected a timeoutMillis of 0 to ${MAX_TIMEOUT_MILLIS}, but got ${timeoutMillis}`);
     }
-    const work = wrapped(handler, options.around);
+    const work = traced(requests.name, wrapped(handler, options.around));
     const batch = batchOf(options);
     const health = new Health(requests.name, options);
     try {

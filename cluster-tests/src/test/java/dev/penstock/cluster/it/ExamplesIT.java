@@ -13,6 +13,7 @@ class ExamplesIT {
         PythonClient.lint(ExamplesClusterIT.PYTHON);
         PythonClient.ruff(FrameworksIT.DJANGO);
         PythonClient.ruff(FrameworksIT.FLASK);
+        PythonClient.ruff(FrameworksIT.CONTEXT);
     }
 
     @Test

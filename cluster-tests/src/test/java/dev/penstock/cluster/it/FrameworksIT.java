@@ -23,6 +23,9 @@ class FrameworksIT {
     static final Path DJANGO = Path.of("../examples/django");
     static final Path FLASK = Path.of("../examples/flask");
 
+    /** Further tests for each of today's examples. They run together with its own, so that they need no node of their own. */
+    static final Path CONTEXT = Path.of("src/test/context").toAbsolutePath();
+
     private static TestPostgres postgres;
 
     @TempDir
@@ -58,6 +61,11 @@ class FrameworksIT {
         NpmProject prisma = NpmProject.PRISMA_EXAMPLE.from(example);
         prisma.installWithClient();
         Path project = prisma.directory();
+        if (isToday(example)) {
+            copy(CONTEXT.resolve("prisma"), project.resolve("test"));
+            String sdk = "node_modules/@opentelemetry";
+            copy(NpmProject.TYPESCRIPT_CLIENT.directory().resolve(sdk), project.resolve(sdk));
+        }
         postgres.execute(
                 "drop schema public cascade; create schema public",
                 Files.readString(project.resolve("prisma/migrations/0_init/migration.sql")));
@@ -66,8 +74,16 @@ class FrameworksIT {
         run(project, Map.of("TEST_DATABASE_URL", postgres.url() + "?schema=public"), "npm", "test");
     }
 
+    private static boolean isToday(Path example) {
+        return example.equals(ReleasedFiles.CHECKOUT.resolve("examples").resolve(example.getFileName()));
+    }
+
+    private static void copy(Path from, Path into) throws Exception {
+        NpmProject.runIn(Files.createDirectories(into), "cp", "-R", from.toAbsolutePath() + "/.", ".");
+    }
+
     /** Unpacks the wheel, because pytest finds the fixture through its metadata. */
-    private void pytest(Path project, Map<String, String> database) throws Exception {
+    private void pytest(Path example, Map<String, String> database) throws Exception {
         PythonClient.assumeInstalled("pytest");
         Process check = new ProcessBuilder("sh", "-c", "pytest -VV 2>&1 | grep -q django")
                 .directory(site.toFile())
@@ -80,6 +96,11 @@ class FrameworksIT {
                 "-ec",
                 "python3 \"$0/build_backend.py\" .; python3 -m zipfile -e ./*.whl .",
                 PythonClient.DIRECTORY.toString());
+        Path project = site.resolve("project");
+        copy(example, project);
+        if (isToday(example)) {
+            copy(CONTEXT.resolve(example.getFileName()), project);
+        }
         run(
                 project,
                 database,
