@@ -111,6 +111,13 @@
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <spring-cloud-aws.version>3.4.2</spring-cloud-aws.version>
     <spring-cloud-aws-4.version>4.1.0</spring-cloud-aws-4.version>
+    <!-- What the starter takes a context from, and what its tests write with. Spring's projects and Hibernate are those of Boot 3. -->
+    <spring-data.version>3.5.13</spring-data.version>
+    <spring-security.version>6.5.11</spring-security.version>
+    <spring-hibernate.version>6.6.53.Final</spring-hibernate.version>
+    <micrometer-tracing.version>1.8.1</micrometer-tracing.version>
+    <hikari.version>7.1.0</hikari.version>
+    <h2.version>2.5.252</h2.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>

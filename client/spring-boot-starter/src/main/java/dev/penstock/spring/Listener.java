@@ -59,6 +59,10 @@ record Listener(String group, Actions actions, ConsumeOptions options, MessageHa
         }
     }
 
+    Listener with(ConsumeOptions other) {
+        return new Listener(group, actions, other, handler, method);
+    }
+
     String name() {
         return nameOf(method);
     }

@@ -182,6 +182,12 @@ final class Listeners implements BeanPostProcessor, SmartInitializingSingleton {
                 .stopTimeout(Binder.get(environment)
                         .bind(SHUTDOWN_TIMEOUT, Duration.class)
                         .orElse(DEFAULT_SHUTDOWN_TIMEOUT));
-        return Listener.of(bean, method, annotation, options, placeholders, () -> beans.getBean(EventMapper.class));
+        Listener listener =
+                Listener.of(bean, method, annotation, options, placeholders, () -> beans.getBean(EventMapper.class));
+        ListenerObservations observations =
+                beans.getBeanProvider(ListenerObservations.class).getIfAvailable();
+        return observations == null
+                ? listener
+                : listener.with(observations.addTo(listener.options(), listener.group()));
     }
 }

@@ -77,6 +77,62 @@ class SpringIT {
             }
             """;
 
+    /** Shares that context too. Only the tests have OpenTelemetry, so the packaged application shows that it is optional. */
+    private static final String TRACE_TEST = """
+            package shop;
+
+            import static org.assertj.core.api.Assertions.assertThat;
+
+            import io.opentelemetry.sdk.trace.*;
+            import java.util.*;
+            import org.springframework.beans.factory.annotation.Autowired;
+            import org.springframework.jdbc.core.JdbcTemplate;
+            import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+            import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+            import org.springframework.web.bind.annotation.*;
+
+            @org.springframework.boot.test.context.SpringBootTest(properties = "spring.sql.init.mode=always")
+            @dev.penstock.spring.WithThrowawayNode
+            class TraceTest {
+                @org.junit.jupiter.api.Test
+                void hasOneTrace(@Autowired Orders orders, @Autowired Spans spans, @Autowired dev.penstock.spring.TestListeners penstock,
+                        @Autowired io.micrometer.observation.ObservationRegistry observations) throws Exception {
+                    MockMvcBuilders.standaloneSetup(orders).addFilter(new org.springframework.web.filter.ServerHttpObservationFilter(observations))
+                            .build().perform(MockMvcRequestBuilders.post("/orders"));
+                    penstock.drain("invoices");
+                    orders.db().execute("truncate orders, invoices");
+
+                    assertThat(spans.ended.get("process invoices").getParentSpanContext())
+                            .returns(spans.ended.get("http post /orders").getSpanContext().getTraceId(), parent -> parent.getTraceId())
+                            .returns(spans.ended.get("http post /orders").getSpanContext().getSpanId(), parent -> parent.getSpanId());
+                }
+            }
+
+            @RestController
+            record Orders(JdbcTemplate db) {
+                @PostMapping("/orders")
+                void order() { db.update("insert into orders values (1, 7, 5)"); }
+            }
+
+            @org.springframework.stereotype.Component
+            class Spans implements SpanProcessor {
+                final Map<String, ReadableSpan> ended = new HashMap<>();
+
+                public void onStart(io.opentelemetry.context.Context parent, ReadWriteSpan span) {}
+                public void onEnd(ReadableSpan span) { ended.put(span.getName(), span); }
+                public boolean isStartRequired() { return false; }
+                public boolean isEndRequired() { return true; }
+            }
+            """;
+
+    /** Boot 3 and Boot 4 each have a property that lets a test propagate traces. */
+    private static final String TEST_PROPERTIES = """
+            penstock.enabled=false
+            spring.test.observability.auto-configure=true
+            spring.test.tracing.export=true
+            management.tracing.sampling.probability=1
+            """;
+
     /** Knows nothing of Penstock. The build turns the starter off, to show that the other tests turn it on, and this one undoes that. */
     private static final String OLD_TEST = """
             package shop;
@@ -140,12 +196,13 @@ class SpringIT {
         Path shipments = page.project("Spring Cloud AWS", "json");
         SpringPage.write(invoices.resolve("src/test/java/shop/RowsTest.java"), FURTHER_TEST.formatted(jackson));
         SpringPage.write(invoices.resolve("src/test/java/shop/OldTest.java"), OLD_TEST);
-        SpringPage.write(
-                invoices.resolve("src/test/resources/config/application.properties"), "penstock.enabled=false");
+        SpringPage.write(invoices.resolve("src/test/java/shop/TraceTest.java"), TRACE_TEST);
+        SpringPage.write(invoices.resolve("src/test/resources/config/application.properties"), TEST_PROPERTIES);
+        page.addTracingForTests(invoices);
 
         assertThat(page.build(invoices, ofBuild()))
                 .contains(
-                        "Tests run: 5, Failures: 0, Errors: 0, Skipped: 0", "Invoices.write does not run in this test");
+                        "Tests run: 6, Failures: 0, Errors: 0, Skipped: 0", "Invoices.write does not run in this test");
         assertThat(postgres.query("select slot_name from pg_replication_slots")).isEmpty();
         page.build(shipments, ofBuild());
 

@@ -80,6 +80,17 @@ final class SpringPage {
         return project;
     }
 
+    /** Adds the SDK of OpenTelemetry, without an exporter. Boot 4 configures it in a module of its own. */
+    void addTracingForTests(Path project) throws IOException {
+        String form = "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><scope>test</scope></dependency>";
+        String added = form.formatted("io.micrometer", "micrometer-tracing-bridge-otel")
+                + (boot.startsWith("3.")
+                        ? ""
+                        : form.formatted("org.springframework.boot", "spring-boot-micrometer-tracing-opentelemetry"));
+        Path pom = project.resolve("pom.xml");
+        write(pom, Files.readString(pom).replace("</dependencies>", added + "</dependencies>"));
+    }
+
     /** Runs the tests of the project, and makes {@code target/shop.jar}. Returns what Maven has printed. */
     String build(Path project, Map<String, String> variables) throws IOException, InterruptedException {
         String repository = "-Dmaven.repo.local=" + directory.resolve("repository");

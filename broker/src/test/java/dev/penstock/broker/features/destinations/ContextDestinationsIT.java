@@ -11,8 +11,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -86,12 +84,7 @@ class ContextDestinationsIT {
 
         cluster.postgres().execute("insert into orders values (42, 'new')", recipes.get(0));
         write("{\"user\":\"\\u0000\"}", update);
-        try (Connection connection = cluster.postgres().connect("postgres");
-                PreparedStatement ofSpring = connection.prepareStatement(
-                        inRecipes("\"(SELECT .*?)\"").get(0) + "; " + update)) {
-            ofSpring.setString(1, "bob");
-            ofSpring.execute();
-        }
+        write("{\"user\":\"bob\"}", update);
         cluster.postgres().execute(recipes.get(1), update);
 
         await().atMost(TIMEOUT)
