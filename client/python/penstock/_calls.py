@@ -26,13 +26,17 @@ class Wrapped:
 
     def call(self, message: Message, finish: Callable[[Awaitable[object]], object]) -> None:
         """Runs in this thread what it can. `finish` blocks until the rest has run on an event loop."""
-        scope = self._scope(message)
-        if isinstance(scope, AbstractContextManager):
+        if self.around is None:
+            self._call_handler(message, finish)
+        elif isinstance(scope := self._scope(message), AbstractContextManager):
             with _unsuppressed() as noted, scope, noted:
-                if inspect.isawaitable(result := self.handler(message)):
-                    finish(result)
+                self._call_handler(message, finish)
         else:
             finish(self._call_in(scope, message))
+
+    def _call_handler(self, message: Message, finish: Callable[[Awaitable[object]], object]) -> None:
+        if (result := self.handler(message)) is not None and inspect.isawaitable(result):
+            finish(result)
 
     async def call_async(self, message: Message) -> None:
         await self._call_in(self._scope(message), message)

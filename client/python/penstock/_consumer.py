@@ -219,10 +219,9 @@ class Consumer:
             self._untold -= 1
 
     def _call(self, message: Message) -> BaseException | None:
+        work = self._work
         try:
-            finish = partial(self._work.loop.finish, cancel=message.signal)
-            with self._contexts.for_call() as context:
-                context.run(self._work.handler.call, message, finish)
+            self._contexts.run(work.handler.call, message, lambda rest: work.loop.finish(rest, message.signal))
         except BaseException as error:
             if isinstance(error, SystemExit | KeyboardInterrupt):
                 self._faults.append(error)
@@ -255,7 +254,7 @@ class Consumer:
             if report.verb not in VERDICTS:
                 raise
             # A cluster refuses a verdict until its upgrade is finished. The message must still keep its reason.
-            return self._settle(replace(report, verb="nack"), receipts)
+            return self._settle(report._replace(verb="nack"), receipts)
         return [result["ok"] for result in response["results"]]
 
     def _send(self, call: Call) -> Any:

@@ -2,8 +2,7 @@
 
 import logging
 import threading
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from contextvars import Context, copy_context
 
 from ._leases import Limits
@@ -23,20 +22,20 @@ class Contexts:
         self._lent = threading.Lock()
         self._has_warned = False
 
-    @contextmanager
-    def for_call(self) -> Iterator[Context]:
-        if not self._lends:
-            yield Context()
-        elif self._lent.acquire(blocking=False):
-            try:
-                yield copy_context()
-            finally:
+    def run(self, call: Callable[..., object], *arguments: object) -> None:
+        is_lent = self._lends and self._lent.acquire(blocking=False)
+        try:
+            if self._lends and not is_lent:
+                self._warn()
+            (copy_context() if is_lent else Context()).run(call, *arguments)
+        finally:
+            if is_lent:
                 self._lent.release()
-        else:
-            if copy_context() and not self._has_warned:
-                self._has_warned = True
-                _LOG.warning(
-                    "a handler is still running after its timeout, so until it ends the others get none of the caller's"
-                    " context variables. If they need any, set them for each call with the option around"
-                )
-            yield Context()
+
+    def _warn(self) -> None:
+        if copy_context() and not self._has_warned:
+            self._has_warned = True
+            _LOG.warning(
+                "a handler is still running after its timeout, so until it ends the others get none of the caller's"
+                " context variables. If they need any, set them for each call with the option around"
+            )

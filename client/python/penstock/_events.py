@@ -1,6 +1,7 @@
 import threading
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import lru_cache
 from typing import Any, cast
 
 
@@ -47,6 +48,20 @@ class Event:
         return cast(dict[str, Any], self.json["metadata"])
 
 
+class _LazySignal:
+    """Makes the signal of a message when it is first read, because that is costly, and few handlers read it."""
+
+    def __get__(self, message: "Message | None", owner: object) -> Any:
+        if message is None:
+            return self
+        # Of two threads that read it first, both get the same one.
+        return message.__dict__.get("signal") or message.__dict__.setdefault("signal", threading.Event())
+
+    def __set__(self, message: "Message", signal: object) -> None:
+        if signal is not self:  # The default of the field.
+            message.__dict__["signal"] = signal
+
+
 @dataclass(frozen=True)
 class Message:
     """An event under a lease."""
@@ -58,10 +73,21 @@ class Message:
     first_delivered_at: datetime
     filter_error: str | None = None
     """Why the group's filter has failed on the event, which is then delivered."""
-    signal: threading.Event = field(default_factory=threading.Event, repr=False, compare=False)
+    signal: threading.Event = field(default=cast(Any, _LazySignal()), repr=False, compare=False)
     """Is set if the lease is lost, or if the handler outlasts its timeout or a stop. The handler should then end."""
     replay: bool = False
     """Whether a replay has sent it. Its event is the same as the first time."""
+
+    def __getstate__(self) -> dict[str, object]:
+        """A copy has the same signal, even if nobody has read it yet."""
+        return {**self.__dict__, "signal": self.signal}
+
+
+@lru_cache(maxsize=1)
+def _time(text: str) -> datetime:
+    """The messages of a response mostly have the same time."""
+    # Python 3.10 does not read the Z.
+    return datetime.fromisoformat(text.replace("Z", "+00:00"))
 
 
 def message_of(leased: dict[str, Any]) -> Message:
@@ -69,8 +95,7 @@ def message_of(leased: dict[str, Any]) -> Message:
         Event(leased["event"]),
         leased["receipt"],
         leased["delivery_count"],
-        # Python 3.10 does not read the Z.
-        datetime.fromisoformat(leased["first_delivered_at"].replace("Z", "+00:00")),
+        _time(leased["first_delivered_at"]),
         leased.get("filter_error"),
         replay=leased.get("replay", False),
     )

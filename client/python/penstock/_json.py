@@ -1,6 +1,7 @@
 """Reads all JSON that Postgres stores, exactly. A value that could not be read would hold up its whole response."""
 
 import json
+from contextlib import suppress
 from decimal import Decimal, InvalidOperation
 from typing import Any
 
@@ -20,10 +21,14 @@ def _integer(text: str) -> int | Decimal:
 
 
 _DECODER = json.JSONDecoder(parse_float=_fraction, parse_int=_integer)
+# This one calls no Python code, and raises for a number that only the other can read.
+_QUICK_DECODER = json.JSONDecoder(parse_float=Decimal)
 
 
 def parse(body: bytes) -> Any:
     text = body.decode()
+    with suppress(ValueError, InvalidOperation, RecursionError):
+        return _QUICK_DECODER.decode(text)
     try:
         return _DECODER.decode(text)
     except RecursionError:

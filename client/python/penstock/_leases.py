@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 from itertools import chain
-from typing import Any
+from typing import Any, NamedTuple
 
 from ._events import Message, message_of
 from ._pace import LastDeliveries, Pace
@@ -57,7 +57,7 @@ class Cutoff(Enum):
     STOP = auto()
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, slots=True)
 class Lease:
     message: Message
     received_at: float
@@ -68,6 +68,12 @@ class Lease:
     begun_at: float = math.inf
     cutoff: Cutoff | None = None
     give_up_at: float = math.inf
+    is_signalled: bool = False
+
+    def signal(self) -> None:
+        """Tells the handler to end."""
+        self.is_signalled = True
+        self.message.signal.set()
 
 
 @dataclass(frozen=True)
@@ -79,9 +85,8 @@ class Wanted:
     alone: bool
 
 
-@dataclass(frozen=True)
-class Report:
-    """A request about leases, without its receipts."""
+class Report(NamedTuple):
+    """A request about leases, without its receipts. Each message looks one up, and a tuple is quick to hash."""
 
     verb: str
     delay_seconds: int | None = None
@@ -155,7 +160,7 @@ class Leases:
         """Takes a message for a free handler."""
         while self._ready and self._unreported_failures <= MAX_UNREPORTED:
             lease = self._ready.popleft()
-            if lease.message.signal.is_set() or (self._is_ordered and now >= lease.certain_until):
+            if lease.is_signalled or (self._is_ordered and now >= lease.certain_until):
                 self._release(lease)
             else:
                 lease.begun_at = now
@@ -170,7 +175,7 @@ class Leases:
         if lease.cutoff is Cutoff.TIMEOUT:
             millis = round((self._limits.timeout_seconds or 0) * 1_000)
             error = TimeoutError(f"the handler took longer than its timeout of {millis} ms")
-        elif lease.message.signal.is_set():
+        elif lease.is_signalled:
             # A handler that was told to end may return without having done its work.
             self._release(lease)
             return None
@@ -226,7 +231,7 @@ class Leases:
             if is_ok:
                 lease.certain_until = sent_at + self.lease_seconds
             elif lease in self.running or lease.begun_at == math.inf:
-                lease.message.signal.set()
+                lease.signal()
 
     def _signal_if_late(self, lease: Lease, now: float) -> None:
         if self._stopped_at is not None and now - self._stopped_at >= FINISH_SECONDS:
@@ -235,7 +240,7 @@ class Leases:
             lease.cutoff = Cutoff.TIMEOUT
         if lease.cutoff:
             lease.give_up_at = now + GRACE_SECONDS
-            lease.message.signal.set()
+            lease.signal()
 
     def _release_waiting(self, since: float) -> None:
         for lease in [lease for lease in self._ready if lease.received_at <= since]:

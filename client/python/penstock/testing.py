@@ -12,7 +12,6 @@ import warnings
 from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager, suppress
 from contextvars import Context
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -128,7 +127,7 @@ class ThrowawayNode:
         try:
             yield
         except BaseException as error:
-            report = replace(report_of(error, message), delay_seconds=0)
+            report = report_of(error, message)._replace(delay_seconds=0)
             with suppress(PenstockError):
                 self._post(f"/v1/groups/{group}/{report.verb}", **report.body([message.receipt]))
             raise

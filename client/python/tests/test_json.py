@@ -11,6 +11,7 @@ class JsonTest(unittest.TestCase):
         numbers = parse(f"[9007199254740993, 0.10, 1e400, {long}, {vast}]".encode())
 
         self.assertEqual(list(map(str, numbers)), ["9007199254740993", "0.10", "1E+400", long, vast])
+        self.assertEqual(parse(f"[0.10, {vast}]".encode()), [Decimal("0.10"), vast])
 
     def test_should_read_any_depth(self) -> None:
         depth = 100_000

@@ -1,4 +1,6 @@
 import unittest
+from copy import copy
+from dataclasses import replace
 from typing import Any
 
 from penstock._leases import ACK, EXTEND, MAX_UNREPORTED, RELEASE, Lease, Leases, Limits, Report, Wanted
@@ -65,6 +67,15 @@ class LeasesTest(unittest.TestCase):
         self.assertTrue(lease.message.signal.is_set())
         self.assertIsNone(self.leases.begin(10))
         self.assertEqual(self.report(10), {RELEASE: "ab"})
+
+    def test_should_signal_the_copies_of_a_message_and_no_other_message(self) -> None:
+        self.given(3, timeout_seconds=1)
+        self.receive("abc")
+        messages = [copy(self.begin().message), replace(self.begin().message), self.begin(0.5).message]
+
+        self.leases.tick(False, 1)
+
+        self.assertEqual([message.signal.is_set() for message in messages], [True, True, False])
 
     def test_should_not_begin_in_order_under_an_uncertain_lease(self) -> None:
         self.given(ordering="key")
