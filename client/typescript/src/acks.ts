@@ -1,9 +1,9 @@
 import {MAX_RECEIPTS} from './groups.js';
 
-/** Receipts that are to be acknowledged. Those that come while a request is under way share the next one. */
-export class Acks {
-    readonly #send: (receipts: string[]) => Promise<void>;
-    readonly #receipts: string[] = [];
+/** Leases that are to be acknowledged. Those that come while a request is under way share the next one. */
+export class Acks<L> {
+    readonly #send: (leases: L[]) => Promise<void>;
+    readonly #leases: L[] = [];
     #expectsReceive = false;
     #isDue = false;
     #linger: ReturnType<typeof setTimeout> | undefined;
@@ -13,12 +13,12 @@ export class Acks {
      * @param lingerMillis the longest wait for a receive that is expected
      * @param send makes a request of their own, and never rejects
      */
-    constructor(private readonly lingerMillis: number, send: (receipts: string[]) => Promise<void>) {
+    constructor(private readonly lingerMillis: number, send: (leases: L[]) => Promise<void>) {
         this.#send = send;
     }
 
-    add(receipt: string): void {
-        this.#receipts.push(receipt);
+    add(lease: L): void {
+        this.#leases.push(lease);
         if (this.#expectsReceive) {
             this.#linger ??= setTimeout(() => { this.#flush(); }, this.lingerMillis);
         } else {
@@ -39,10 +39,10 @@ export class Acks {
         return this.#sending !== undefined;
     }
 
-    /** Removes the oldest receipts. A caller that fails to acknowledge them adds them again. */
-    take(max: number): string[] {
-        const taken = this.#receipts.splice(0, max);
-        if (this.#receipts.length === 0) {
+    /** Removes the oldest leases. A caller that fails to acknowledge them adds them again. */
+    take(max: number): L[] {
+        const taken = this.#leases.splice(0, max);
+        if (this.#leases.length === 0) {
             clearTimeout(this.#linger);
             this.#linger = undefined;
             this.#isDue = false;
@@ -57,7 +57,7 @@ export class Acks {
     }
 
     #flush(): void {
-        if (this.#receipts.length > 0) {
+        if (this.#leases.length > 0) {
             this.#isDue = true;
             this.#sending ??= this.#sendDue();
         }

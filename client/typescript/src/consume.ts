@@ -118,10 +118,14 @@ function batchOf({batch = MAX_BATCH}: ReceiveOptions): number {
     return most;
 }
 
+/** A handler that is occupied, with the message that it has. */
+interface Slot<E> {
+    lease: Lease<E> | undefined;
+}
+
 /** The handlers of a consumer. */
 class Work<E> {
-    /** The lanes that occupy a handler, with the message that it has. */
-    readonly #running = new Map<Lane<E>, Lease<E> | undefined>();
+    readonly #running = new Set<Slot<E>>();
 
     /** Woken by each change. With `Promise.race` every message would leave something at a promise that stays open. */
     readonly #waiting: (() => void)[] = [];
@@ -159,39 +163,45 @@ class Work<E> {
     async #receive(): Promise<void> {
         const {signal} = this.#end;
         while (!isAborted(signal)) {
-            for (const lane of await this.leases.receive(this.#most, this.#most - this.#running.size, signal)) {
+            const lanes = (await this.leases.receive(this.#most, this.#most - this.#running.size, signal)).values();
+            for (const lane of lanes) {
                 if (isAborted(signal)) {
                     return;
                 }
-                void this.#handle(lane);
-                await this.#until(() => (this.leases.receivesSingly ? !this.#running.has(lane) : this.#running.size < this.#most));
+                const slot: Slot<E> = {lease: undefined};
+                void this.#handle(slot, lane, lanes);
+                await this.#until(() => (this.leases.receivesSingly ? !this.#running.has(slot) : this.#running.size < this.#most));
             }
         }
     }
 
-    /** A lane ends at a message that fails or cannot be begun. Never rejects. */
-    async #handle(lane: Lane<E>): Promise<void> {
-        this.#running.set(lane, undefined);
-        for (const lease of lane) {
-            for (let pause = this.leases.pause(); pause !== undefined; pause = this.leases.pause()) {
-                await pause;
+    /** Handles a lane, and then those of its batch that no other handler takes. A lane ends at a message that fails or cannot be begun. Never rejects. */
+    async #handle(slot: Slot<E>, first: Lane<E>, rest: Iterator<Lane<E>, undefined>): Promise<void> {
+        const {signal} = this.#end;
+        this.#running.add(slot);
+        for (let lane: Lane<E> | undefined = first; lane !== undefined; lane = isAborted(signal) ? undefined : rest.next().value) {
+            for (const lease of lane) {
+                for (let pause = this.leases.pause(); pause !== undefined; pause = this.leases.pause()) {
+                    await pause;
+                }
+                if (isAborted(signal) || !this.leases.begin(lease)) {
+                    break;
+                }
+                slot.lease = lease;
+                try {
+                    await this.#call(lease);
+                    // A handler that was told to end may return without having done its work.
+                    this.#cutOff.signal.throwIfAborted();
+                    this.leases.ack(lease);
+                } catch (error) {
+                    this.#fail(lease, error);
+                    break;
+                }
             }
-            if (isAborted(this.#end.signal) || !this.leases.begin(lease)) {
-                break;
-            }
-            this.#running.set(lane, lease);
-            try {
-                await this.#call(lease);
-                // A handler that was told to end may return without having done its work.
-                this.#cutOff.signal.throwIfAborted();
-                this.leases.ack(lease);
-            } catch (error) {
-                this.#fail(lease, error);
-                break;
-            }
+            this.leases.release(lane);
+            slot.lease = undefined;
         }
-        this.leases.release(lane);
-        this.#running.delete(lane);
+        this.#running.delete(slot);
         this.#wake();
     }
 
@@ -237,9 +247,9 @@ class Work<E> {
     /** Signals the handlers that still run, and gives up those that do not end then. */
     #signalAll(): void {
         this.#cutOff.abort();
-        this.#running.forEach((lease) => { lease?.controller.abort(new Error('the consumer has stopped')); });
+        this.#running.forEach(({lease}) => { lease?.controller.abort(new Error('the consumer has stopped')); });
         this.#timer = setTimeout(() => {
-            for (const lease of this.#running.values()) {
+            for (const {lease} of this.#running) {
                 if (lease !== undefined) {
                     this.leases.forget(lease);
                 }

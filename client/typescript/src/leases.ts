@@ -2,6 +2,7 @@ import {Acks} from './acks.js';
 import type {ChangeEvent} from './events.js';
 import {MAX_RECEIPTS, MAX_SOCKET_RECEIPTS, type Group, type GroupRequests, type Leased, type Received, type Sent, type Wanted} from './groups.js';
 import {LastDeliveries} from './last-deliveries.js';
+import {messageOf, Times} from './leased-message.js';
 import {Nacks} from './nacks.js';
 import {Pace} from './pace.js';
 import {poll} from './poll.js';
@@ -80,19 +81,20 @@ export class Leases<E> {
     /** Whether each handler of an ordered group makes receives of its own, for one message. */
     readonly receivesSingly: boolean;
 
-    readonly #held = new Map<string, Lease<E>>();
+    readonly #held = new Set<Lease<E>>();
     /** When the handlers that run have begun. */
     readonly #begun = new Map<Lease<E>, number>();
     readonly #pace = new Pace();
+    readonly #times = new Times();
     readonly #turns = new Turns(() => Promise.all([this.#flush(), this.#extending]));
     readonly #watch: ReturnType<typeof setInterval>;
     readonly #nacks = new Nacks((receipts, failure) => this.#report(receipts, failure));
     readonly #closed = new AbortController();
     readonly #options: RequestOptions;
     readonly #settling = new Set<Promise<unknown>>();
-    readonly #acks = new Acks(LINGER_MILLIS, (receipts) => this.#acknowledge(receipts));
+    readonly #acks = new Acks<Lease<E>>(LINGER_MILLIS, (leases) => this.#acknowledge(leases));
     /** No receive carries these, so they keep their order. An earlier change that stayed unacknowledged would come again, and be the last. */
-    readonly #acksInOrder = new Acks(GATHER_MILLIS, (receipts) => this.#acknowledge(receipts));
+    readonly #acksInOrder = new Acks<Lease<E>>(GATHER_MILLIS, (leases) => this.#acknowledge(leases));
     readonly #ahead: ReadAhead<Batch<E>>;
     readonly #last: LastDeliveries;
     #extending = Promise.resolve();
@@ -156,21 +158,21 @@ export class Leases<E> {
 
     #receiveOver(socket: RequestSocket, max: number, waitMillis: number): Sent<Batch<E>> {
         const acks = this.#acks.take(MAX_SOCKET_RECEIPTS);
-        const sent = this.#requests.receiveOver<E>(socket, this.#wanted(max), acks, waitMillis, this.#options);
+        const sent = this.#requests.receiveOver<E>(socket, this.#wanted(max), receiptsOf(acks), waitMillis, this.#options);
         return {
             response: sent.response.then((received) => received && this.#holdAhead(received, max, acks)),
             repeat: async (signal) => {
                 const received = await sent.repeat(signal);
                 if (received === undefined) {
-                    acks.forEach((receipt) => { this.#acks.add(receipt); });
+                    acks.forEach((lease) => { this.#acks.add(lease); });
                 }
                 return received && this.#holdAhead(received, max, acks);
             },
         };
     }
 
-    #holdAhead(received: Received<E>, max: number, acks: readonly string[]): Batch<E> {
-        acks.forEach((receipt) => this.#held.delete(receipt));
+    #holdAhead(received: Received<E>, max: number, acks: readonly Lease<E>[]): Batch<E> {
+        acks.forEach((lease) => this.#held.delete(lease));
         if (received.messages.length === 0 && (received.withheld ?? 0) > 0) {
             this.#ahead.rest();
         }
@@ -189,19 +191,11 @@ export class Leases<E> {
 
     #hold(leased: Leased<E>, receivedAt: number, isAwaited: boolean): Lease<E> {
         const controller = new AbortController();
-        const message = {
-            event: leased.event,
-            receipt: leased.receipt,
-            deliveryCount: leased.delivery_count,
-            firstDeliveredAt: new Date(leased.first_delivered_at),
-            replay: leased.replay ?? false,
-            // Node.js makes a signal when it is first read, which is costly, and few handlers read it.
-            get signal() { return controller.signal; },
-        };
+        const message = messageOf(leased, this.#times, controller);
         // A node sends no message that has less than half of its lease left.
         const certainUntil = receivedAt + this.#leaseMillis / 2;
         const lease = {message, controller, receivedAt, isAwaited, certainUntil, isWaiting: true, isBusy: true};
-        this.#held.set(leased.receipt, lease);
+        this.#held.add(lease);
         return lease;
     }
 
@@ -216,7 +210,7 @@ export class Leases<E> {
      */
     begin(lease: Lease<E>): boolean {
         const now = performance.now();
-        if (!lease.isWaiting || !this.#held.has(lease.message.receipt) || (this.#isOrdered && now >= lease.certainUntil)) {
+        if (!lease.isWaiting || !this.#held.has(lease) || (this.#isOrdered && now >= lease.certainUntil)) {
             return false;
         }
         lease.isWaiting = false;
@@ -239,7 +233,7 @@ export class Leases<E> {
 
     /** Releases the messages that have been waiting for a handler since this time. */
     releaseWaiting(since = Infinity): void {
-        this.release([...this.#held.values()].filter(({receivedAt}) => receivedAt <= since));
+        this.release([...this.#held].filter(({receivedAt}) => receivedAt <= since));
     }
 
     /** Releases those of the messages that no handler has begun, uncounted. */
@@ -247,32 +241,31 @@ export class Leases<E> {
         const waiting = leases.filter(({isWaiting}) => isWaiting);
         if (waiting.length > 0) {
             waiting.forEach((lease) => { lease.isWaiting = false; });
-            const receipts = waiting.map(({message}) => message.receipt).filter((receipt) => this.#held.delete(receipt));
+            const receipts = receiptsOf(waiting.filter((lease) => this.#held.delete(lease)));
             this.#finishAfter(receipts.length > 0 ? this.#requests.release(receipts, this.#options) : Promise.resolve(), waiting);
         }
     }
 
     /** Lets a lease run out, because its handler may still be working. */
-    forget({message}: Lease<E>): void {
-        this.#held.delete(message.receipt);
+    forget(lease: Lease<E>): void {
+        this.#held.delete(lease);
     }
 
     ack(lease: Lease<E>): void {
-        const {receipt, deliveryCount} = lease.message;
         this.#end(lease);
-        if (this.#last.isLast(deliveryCount)) {
+        if (this.#last.isLast(lease.message.deliveryCount)) {
             // The next handler may crash the process, so it has to wait for the response.
-            this.#acksInOrder.add(receipt);
+            this.#acksInOrder.add(lease);
             this.#finishAfter(this.#acksInOrder.finish(), [lease]);
         } else {
-            (lease.isAwaited ? this.#acksInOrder : this.#acks).add(receipt);
+            (lease.isAwaited ? this.#acksInOrder : this.#acks).add(lease);
             this.#finish(lease);
         }
     }
 
-    async #acknowledge(receipts: readonly string[]): Promise<void> {
-        await this.#attempt(this.#requests.ack(receipts, this.#options));
-        receipts.forEach((receipt) => this.#held.delete(receipt));
+    async #acknowledge(leases: readonly Lease<E>[]): Promise<void> {
+        await this.#attempt(this.#requests.ack(receiptsOf(leases), this.#options));
+        leases.forEach((lease) => this.#held.delete(lease));
     }
 
     /** Reports a delivery that has not succeeded. */
@@ -317,24 +310,26 @@ export class Leases<E> {
             if (this.#closed.signal.aborted) {
                 return;
             }
-            const receipts = [...this.#held.keys()].slice(0, MAX_RECEIPTS);
-            if (receipts.length > 0) {
+            const leases = [...this.#held].slice(0, MAX_RECEIPTS);
+            if (leases.length > 0) {
                 const until = performance.now() + this.#leaseMillis;
-                this.#extending = this.#attempt(this.#requests.extend(receipts, this.#leaseMillis, this.#options)).then((outcomes) => {
-                    outcomes?.forEach(({ok}, i) => { this.#extended(receipts[i] ?? '', ok, until); });
+                this.#extending = this.#attempt(this.#requests.extend(receiptsOf(leases), this.#leaseMillis, this.#options)).then((outcomes) => {
+                    outcomes?.forEach(({ok}, i) => { this.#extended(leases[i], ok, until); });
                 });
                 await this.#extending;
             }
         }
     }
 
-    #extended(receipt: string, ok: boolean, until: number): void {
-        const lease = this.#held.get(receipt);
-        if (lease !== undefined && ok) {
+    #extended(lease: Lease<E> | undefined, ok: boolean, until: number): void {
+        if (lease === undefined || !this.#held.has(lease)) {
+            return;
+        }
+        if (ok) {
             lease.certainUntil = until;
-        } else if (lease !== undefined) {
+        } else {
             lease.controller.abort(new Error('the lease of this message has ended'));
-            this.#held.delete(receipt);
+            this.#held.delete(lease);
             this.release([lease]);
         }
     }
@@ -352,13 +347,17 @@ export class Leases<E> {
         }, CLOSE_MILLIS);
         await this.#ahead.finish();
         await this.#flush();
-        const left = [...this.#held.keys()];
+        const left = receiptsOf([...this.#held]);
         if (left.length > 0) {
             await this.#attempt(this.#requests.release(left, this.#options));
         }
         clearTimeout(timer);
         this.#closed.abort();
     }
+}
+
+function receiptsOf(leases: readonly Lease<unknown>[]): string[] {
+    return leases.map(({message}) => message.receipt);
 }
 
 function leaseMillis(text: string): number {
