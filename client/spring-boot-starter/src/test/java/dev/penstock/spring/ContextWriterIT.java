@@ -123,8 +123,9 @@ class ContextWriterIT {
             db.queryForList("select count_notes()");
         });
 
+        // The pool checks a connection that was idle with an empty statement.
         assertThat(Files.readAllLines(postgres.log()).stream().skip(logged))
-                .filteredOn(line -> line.contains("LOG:") && !line.matches(".*(BEGIN|COMMIT)"))
+                .filteredOn(line -> line.contains("LOG:") && !line.matches(".*(BEGIN|COMMIT|statement: )"))
                 .hasSize(3);
         assertThat(decoded()).isEmpty();
     }
