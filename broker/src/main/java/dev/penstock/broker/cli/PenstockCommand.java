@@ -44,6 +44,7 @@ import dev.penstock.broker.cli.streams.TailCommand;
 import dev.penstock.broker.cli.streams.TransformsCommand;
 import dev.penstock.broker.cli.tables.TablesCommand;
 import dev.penstock.broker.cli.tables.TypesCommand;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -82,6 +83,7 @@ public final class PenstockCommand extends ParentCommand implements CliEnvironme
     }
 
     public static void main(String[] arguments) {
+        ShortRun.begin(arguments);
         // Picocli would load the classes of JDBC and Groovy, which no option needs.
         System.setProperty("picocli.converters.excludes", "java.sql.*");
         System.setProperty("picocli.disable.closures", "true");
@@ -92,11 +94,16 @@ public final class PenstockCommand extends ParentCommand implements CliEnvironme
             err.println("penstock: the output could not be written; is the disk full?");
             exitCode = ExitCode.FAILURE;
         }
-        System.exit(exitCode);
+        ShortRun.end(exitCode);
     }
 
     public static int execute(CliEnvironment cli, PrintWriter out, PrintWriter err, String... arguments) {
         return commandLine(cli, out, err, arguments).execute(arguments);
+    }
+
+    private static int silently(CliEnvironment cli, String... arguments) {
+        PrintWriter nowhere = new PrintWriter(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        return execute(cli, nowhere, nowhere, arguments);
     }
 
     /** Returns the program with the commands that these arguments need, or without arguments with all. */
@@ -122,7 +129,7 @@ public final class PenstockCommand extends ParentCommand implements CliEnvironme
         commands.put("init", InitCommand::new);
         commands.put("certificates", CertificatesCommand::new);
         commands.put("start", () -> new StartCommand(cli));
-        commands.put("rehearse", RehearseCommand::new);
+        commands.put("rehearse", () -> new RehearseCommand(PenstockCommand::silently));
         commands.put("soak", SoakCommand::new);
         commands.put("doctor", () -> new DoctorCommand(cli));
         commands.put("completion", CompletionCommand::new);

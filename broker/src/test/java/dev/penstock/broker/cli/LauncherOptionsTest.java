@@ -208,6 +208,13 @@ class LauncherOptionsTest {
         assertThat(run.flags()).contains("-XX:SharedArchiveFile=" + archive().toRealPath());
         assertThat(home.resolve("runs")).hasContent("run");
 
+        // Only a command maps the record at a fixed address.
+        environment.remove("JAVA_TOOL_OPTIONS");
+        assertThat(run.flags()).doesNotContain("-XX:ArchiveRelocationMode=0");
+        assertThat(shell("PENSTOCK_JAVA_OPTS=-XX:+PrintCommandLineFlags sh ./penstock status")
+                        .flags())
+                .contains("-XX:ArchiveRelocationMode=0");
+
         environment.put("JAVA_TOOL_OPTIONS", "-XX:+UseZGC");
         assertThat(shell("sh ./penstock status").out()).isEqualTo("started\n");
 

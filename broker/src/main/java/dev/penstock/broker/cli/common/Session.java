@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -94,6 +95,9 @@ public final class Session {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
+    /** By URLs and key, so that the requests of a command share a connection and its TLS handshake. */
+    private final Map<String, PenstockClient> clients = new ConcurrentHashMap<>();
+
     /** Returns the standard output for a report that suggests commands. */
     public PrintWriter report() {
         return CommandName.of(cli()).in(out());
@@ -161,15 +165,15 @@ public final class Session {
         Target all = target();
         ClientOptions usual = options();
         ClientOptions once = new ClientOptions(usual.connectTimeout(), answerTimeout, Duration.ZERO, usual.tls());
-        Map<String, PenstockClient> clients = new LinkedHashMap<>();
+        Map<String, PenstockClient> each = new LinkedHashMap<>();
         for (String url : all.url().split(",", -1)) {
-            clients.put(url.strip(), client(new Target(url, all.token()), once));
+            each.put(url.strip(), client(new Target(url, all.token()), once));
         }
-        return clients;
+        return each;
     }
 
     private PenstockClient client(Target target) {
-        return client(target, options());
+        return clients.computeIfAbsent(target.url() + " " + target.token(), _ -> client(target, options()));
     }
 
     private static PenstockClient client(Target target, ClientOptions options) {

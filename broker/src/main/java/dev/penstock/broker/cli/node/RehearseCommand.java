@@ -6,6 +6,7 @@ import dev.penstock.base.config.ConfigRefused;
 import dev.penstock.base.config.NodeConfig;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.setup.CertificateFiles;
 import dev.penstock.broker.cli.setup.ClusterPlan;
 import dev.penstock.broker.cli.setup.NodeAddresses;
 import dev.penstock.broker.node.Node;
@@ -49,7 +50,8 @@ import picocli.CommandLine.Option;
 /**
  * Starts a cluster of three nodes in this process, without Postgres, sends some requests, and ends. The launcher runs
  * it once for each build with {@code -XX:ArchiveClassesAtExit}, to record the classes of a node: loading them from jars
- * takes more than half of the time of a start. For {@code --train} the nodes also get a {@link TrainingLoad}.
+ * takes more than half of the time of a start. It also runs the {@link RehearsedCommands}, over TLS. For the profile of
+ * {@code --train} the nodes get a {@link TrainingLoad} instead.
  */
 @Command(
         name = "rehearse",
@@ -74,12 +76,17 @@ public final class RehearseCommand implements Callable<Integer> {
     private static final String OWN_JARS = "penstock-";
 
     private final SecureRandom random = new SecureRandom();
+    private final RehearsedCommands.Program program;
 
     @Option(
             names = "--messages",
             paramLabel = "N",
             description = "Messages to deliver, to record the profile of a busy node.")
     private int messages;
+
+    public RehearseCommand(RehearsedCommands.Program program) {
+        this.program = program;
+    }
 
     @Override
     public Integer call() throws Exception {
@@ -116,7 +123,10 @@ public final class RehearseCommand implements Callable<Integer> {
     /** False if a node did not start, for example because another program has taken its port, or if the leader changed. */
     boolean rehearse(List<Address> ports, Path directory)
             throws IOException, ConfigRefused, InterruptedException, StartRefused {
-        ClusterPlan plan = ClusterPlan.create(ports, Optional.empty(), false, "", Optional.empty(), random);
+        List<URI> urls = ports.stream()
+                .map(http -> URI.create((messages > 0 ? "http://" : "https://") + http))
+                .toList();
+        ClusterPlan plan = ClusterPlan.create(ports, Optional.of(urls.get(0)), false, "", Optional.empty(), random);
         List<NodeConfig> configs = configs(plan, directory);
         NodeLog.begin(configs.get(0).log());
         // At its first start each node waits for the others.
@@ -133,12 +143,7 @@ public final class RehearseCommand implements Callable<Integer> {
                 }
                 ended.get();
             }
-            List<PenstockClient> clients =
-                    plan.http().stream().map(http -> client(http, plan)).toList();
-            clients.forEach(RehearseCommand::askForStatus);
-            if (messages > 0) {
-                TrainingLoad.run(leader(nodes), clients, messages);
-            }
+            use(nodes, urls, plan.keyId() + "." + plan.keySecret(), directory);
             return true;
         } catch (ExecutionException e) {
             LOG.warn("A node did not start", e);
@@ -164,11 +169,19 @@ public final class RehearseCommand implements Callable<Integer> {
                 .orElseThrow(() -> new CommandFailed(ExitCode.FAILURE, "the cluster has lost its leader", ""));
     }
 
-    private static PenstockClient client(Address http, ClusterPlan plan) {
-        return new PenstockClient(
-                List.of(URI.create("http://" + http)),
-                plan.keyId() + "." + plan.keySecret(),
-                ClientOptions.defaults().withRetryFor(PATIENCE));
+    private void use(Queue<Node> nodes, List<URI> urls, String token, Path directory)
+            throws IOException, InterruptedException {
+        Path authority = directory.resolve(CertificateFiles.AUTHORITY);
+        ClientOptions options = ClientOptions.defaults().withRetryFor(PATIENCE).withCaFile(authority);
+        List<PenstockClient> clients = urls.stream()
+                .map(url -> new PenstockClient(List.of(url), token, options))
+                .toList();
+        clients.forEach(RehearseCommand::askForStatus);
+        if (messages > 0) {
+            TrainingLoad.run(leader(nodes), clients, messages);
+        } else {
+            RehearsedCommands.run(program, urls, token, authority);
+        }
     }
 
     /** Called for each node, so that followers forward requests too. */

@@ -3,6 +3,9 @@ package dev.penstock.broker.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.base.config.Address;
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.raft.disk.DataDirectory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,7 +13,9 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -25,11 +30,34 @@ class RehearseCommandTest {
     @TempDir
     private Path directory;
 
+    private final Map<String, Integer> exitCodes = new TreeMap<>();
+
+    private int run(CliEnvironment cli, String... arguments) {
+        int exitCode = CliRun.of(cli, arguments).exitCode();
+        exitCodes.put(String.join(" ", arguments), exitCode);
+        return exitCode;
+    }
+
+    /** Their output goes nowhere, so nothing else would show that an option has changed. */
+    @Test
+    @Timeout(120)
+    void shouldRunCommandsOverTls() throws Exception {
+        assertThat(new RehearseCommand(this::run).rehearse(RehearseCommand.freePorts(new Random()), directory))
+                .isTrue();
+
+        // A follower of a new cluster may not be in step yet.
+        assertThat(exitCodes.remove("status")).isIn(ExitCode.OK, ExitCode.FAILURE);
+        assertThat(exitCodes)
+                .containsKey("groups list")
+                .allSatisfy(
+                        (command, exitCode) -> assertThat(exitCode).as(command).isZero());
+    }
+
     /** The other nodes would wait for that one for ever, and each launcher for them. They release their files, too. */
     @RepeatedTest(3) // the first nodes of a JVM open too slowly to leave anything open
     @Timeout(50)
     void shouldNotWaitForANodeWhosePortIsTaken() throws Exception {
-        RehearseCommand command = new RehearseCommand();
+        RehearseCommand command = new RehearseCommand(this::run);
         List<Address> ports = RehearseCommand.freePorts(new Random());
         try (ServerSocket taken = new ServerSocket()) {
             taken.bind(new InetSocketAddress(ports.get(2).host(), ports.get(2).port()));
@@ -46,7 +74,7 @@ class RehearseCommandTest {
     @Test
     @Timeout(120)
     void shouldDeliverMessagesWithoutAPostgres() throws Exception {
-        RehearseCommand command = CommandLine.populateCommand(new RehearseCommand(), "--messages", "300");
+        RehearseCommand command = CommandLine.populateCommand(new RehearseCommand(this::run), "--messages", "300");
 
         assertThat(command.rehearse(RehearseCommand.freePorts(new Random()), directory))
                 .isTrue();
