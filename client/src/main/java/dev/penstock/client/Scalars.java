@@ -97,9 +97,13 @@ final class Scalars {
             return Optional.of(value -> convert(value, type, conversion));
         }
         // Jackson reads the elements of such arrays itself, and would round them.
-        return type.isArray() && type.componentType().isPrimitive()
-                ? reader(type.componentType()).map(element -> value -> array(value, type.componentType(), element))
-                : Optional.empty();
+        Conversion element = type.isArray() && type.componentType().isPrimitive()
+                ? BY_TYPE.get(MethodType.methodType(type.componentType()).wrap().returnType())
+                : null;
+        return element == null
+                ? Optional.empty()
+                : Optional.of(value ->
+                        array(value, type.componentType(), one -> convert(one, type.componentType(), element)));
     }
 
     /** Returns the value of a member that Jackson ignores. */
