@@ -203,13 +203,16 @@ public final class RehearseCommand implements Callable<Integer> {
                 List<String> classes = file.stream()
                         .map(entry -> entry.getName())
                         .filter(name -> name.endsWith(".class") && !name.endsWith("-info.class"))
-                        // It needs the JUnit of its users.
-                        .filter(name -> !name.startsWith("dev/penstock/client/PenstockExtension"))
                         .map(name -> name.substring(0, name.length() - ".class".length())
                                 .replace('/', '.'))
                         .toList();
                 for (String name : classes) {
-                    Class.forName(name, false, loader);
+                    try {
+                        Class.forName(name, false, loader);
+                    } catch (NoClassDefFoundError optional) {
+                        // The client has classes for libraries that only its users bring, such as JUnit and Jackson 3.
+                        LOG.debug("The record leaves out {}", name, optional);
+                    }
                 }
             } catch (ClassNotFoundException e) {
                 throw new IOException(jar + " holds a class that cannot be loaded", e);
