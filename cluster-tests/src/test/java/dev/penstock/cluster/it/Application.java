@@ -70,7 +70,11 @@ record Application(Process process, Path log) implements AutoCloseable {
     }
 
     void awaitExit(int code) throws IOException, InterruptedException {
-        assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+        awaitExit(code, TIMEOUT);
+    }
+
+    void awaitExit(int code, Duration timeout) throws IOException, InterruptedException {
+        assertThat(process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS))
                 .as(printed())
                 .isTrue();
         assertThat(process.exitValue()).as(printed()).isEqualTo(code);

@@ -95,7 +95,8 @@ final class SpringPage {
     String build(Path project, Map<String, String> variables) throws IOException, InterruptedException {
         String repository = "-Dmaven.repo.local=" + directory.resolve("repository");
         try (Application maven = Application.start(project, variables, "mvn", "-B", "-ntp", repository, "package")) {
-            maven.awaitExit(0);
+            // It downloads Spring, and its tests start several applications.
+            maven.awaitExit(0, Application.TIMEOUT.multipliedBy(3));
             return maven.printed();
         }
     }
