@@ -7929,6 +7929,25 @@ components:
       required:
       - resources
       additionalProperties: false
+    ArchiveReach:
+      type: object
+      description: What the target has confirmed. It is missing before the first file. A lifecycle rule may have deleted the oldest files since.
+      properties:
+        start:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The first offset.
+        until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The offset after the last archived event.
+        committed_at:
+          type: string
+          format: date-time
+          description: The latest commit time among these events.
+      required:
+      - start
+      - until
     ArchiveTable:
       type: object
       properties:
@@ -7984,6 +8003,8 @@ components:
           items:
             $ref: "#/components/schemas/ArchiveTable"
           description: "The published tables, by name."
+        reach:
+          $ref: "#/components/schemas/ArchiveReach"
       required:
       - backfill_every
       - tables
@@ -8017,6 +8038,9 @@ components:
         key:
           type: string
           description: The id of the key. Empty if there never was such a key.
+        key_revoked:
+          type: boolean
+          description: Present and true if the key of a denied request had been revoked.
         operation:
           type: string
           description: "The operation, as in the label `route` of the metrics."
@@ -10652,6 +10676,15 @@ components:
         doubt:
           type: string
           description: Why it is not known whether a consumer has acknowledged the event.
+        doubt_code:
+          type: string
+          enum:
+          - filter_changed
+          - moved
+          - failures
+          - newer_version
+          - clients_filter
+          description: "The same as `doubt`, for programs."
         mismatch:
           $ref: "#/components/schemas/FilterMismatch"
       required:
@@ -14010,6 +14043,9 @@ components:
           type: integer
           format: int64
           description: The number of rows of the range that had a later change when the replay began.
+        changed_rows_partial:
+          type: boolean
+          description: "Whether `changed_rows` is only a lower bound, because `range_only` does not read the later changes that retention has deleted."
         to_present:
           type: boolean
           description: "Whether it also repeats these later changes, so that `sent` can exceed `events`."
@@ -14035,6 +14071,7 @@ components:
       - until
       - events
       - changed_rows
+      - changed_rows_partial
       - to_present
       - sent
       - settled
@@ -14944,7 +14981,9 @@ components:
           type:
           - string
           - "null"
-          description: Why the first of these events has failed.
+          description: "Why the first of these events has failed, or why an archive could not write."
+        file:
+          $ref: "#/components/schemas/WrittenFile"
       required:
       - at
       - events
@@ -15763,6 +15802,9 @@ components:
       properties:
         stream:
           type: string
+        sink:
+          type: string
+          description: "The sink of this cluster that writes the archive, if there is one."
         state:
           type: string
           enum:
@@ -17416,3 +17458,31 @@ components:
       - kind
       - name
       - lag_seconds
+    WrittenFile:
+      type: object
+      description: The range that an archive has written. Its attempts list no `events`.
+      properties:
+        name:
+          type: string
+          description: "The file with the events, below the target."
+        start:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The first offset.
+        until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The offset after the last event.
+        events:
+          type: integer
+          format: int64
+        bytes:
+          type: integer
+          format: int64
+          description: The size of the file and its index.
+      required:
+      - name
+      - start
+      - until
+      - events
+      - bytes

@@ -73,6 +73,7 @@ public final class Replays {
      * @param until the offset after the range
      * @param events the number of events in the range that the group's filter selects
      * @param changedRows the number of rows of the range that had a later change when the replay began
+     * @param changedRowsPartial whether that is only a lower bound, because retention has deleted some of the later changes
      * @param toPresent whether it also repeats these later changes, so that {@code sent} can exceed {@code events}
      * @param settled the number of sent messages that are acknowledged or dead letters
      * @param startedAt ISO 8601; null for a dry run
@@ -87,6 +88,7 @@ public final class Replays {
             String until,
             long events,
             long changedRows,
+            boolean changedRowsPartial,
             boolean toPresent,
             long sent,
             long settled,

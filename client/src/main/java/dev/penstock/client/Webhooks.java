@@ -1,5 +1,6 @@
 package dev.penstock.client;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -136,6 +137,7 @@ public final class Webhooks {
      * @param failed number of events that are sent again
      * @param failure reason why there is no response, or why its body could not be read; else null
      * @param headers header fields that explain the response, such as {@code location}, by name in lower case
+     * @param file what an archive has written, whose attempts list no events; else null
      */
     public record Attempt(
             String at,
@@ -146,7 +148,10 @@ public final class Webhooks {
             @Nullable String failure,
             String took,
             String body,
-            Map<String, String> headers) {
+            Map<String, String> headers,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            WrittenFile file) {
         public Attempt {
             events = List.copyOf(events);
             headers = sorted(headers);
@@ -157,6 +162,15 @@ public final class Webhooks {
             return Json.text(Map.of("attempts", attempts));
         }
     }
+
+    /**
+     * The range that an archive has written.
+     *
+     * @param name of the file with the events, below the target
+     * @param until the offset after the last event
+     * @param bytes the size of the file and its index
+     */
+    public record WrittenFile(String name, String start, String until, long events, long bytes) {}
 
     /** @param headers null if the response leaves them out */
     private static Map<String, String> sorted(@Nullable Map<String, String> headers) {

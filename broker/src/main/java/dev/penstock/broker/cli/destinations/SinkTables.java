@@ -204,17 +204,8 @@ final class SinkTables {
 
     /** One line for each attempt, and then the details of the newest one with each result. */
     static void attempts(PrintWriter out, List<Webhooks.Attempt> attempts, boolean areRequests) {
-        TextTable table = new TextTable("at (utc)", "first event", "try", "failed", "result", "took");
-        attempts.forEach(one -> table.row(
-                time(one),
-                one.events().get(0),
-                one.deliveryCount(),
-                one.failed() + "/" + one.events().size(),
-                one.status() == null && !areRequests
-                        ? (one.failed() == 0 ? "accepted" : "failed")
-                        : result(one.status()),
-                one.took()));
-        table.print(out);
+        boolean areFiles = attempts.stream().anyMatch(one -> one.events().isEmpty());
+        (areFiles ? files(attempts) : batches(attempts, areRequests)).print(out);
         Set<String> explained = new HashSet<>();
         for (Webhooks.Attempt one : attempts) {
             boolean hasDetails = one.failure() != null
@@ -263,6 +254,35 @@ final class SinkTables {
             indent = " ".repeat(2 * GAP);
         }
         out.println(indent + rest);
+    }
+
+    private static TextTable batches(List<Webhooks.Attempt> attempts, boolean areRequests) {
+        TextTable table = new TextTable("at (utc)", "first event", "try", "failed", "result", "took");
+        attempts.forEach(one -> table.row(
+                time(one),
+                one.events().getFirst(),
+                one.deliveryCount(),
+                one.failed() + "/" + one.events().size(),
+                one.status() == null && !areRequests
+                        ? (one.failed() == 0 ? "accepted" : "failed")
+                        : result(one.status()),
+                one.took()));
+        return table;
+    }
+
+    /** The attempts of an archive list no events. */
+    private static TextTable files(List<Webhooks.Attempt> attempts) {
+        TextTable table = new TextTable("at (utc)", "first offset", "events", "result", "took");
+        for (Webhooks.Attempt one : attempts) {
+            Webhooks.WrittenFile file = one.file();
+            table.row(
+                    time(one),
+                    file == null ? "" : file.start(),
+                    file == null ? "" : file.events(),
+                    one.failure() == null ? "written" : "failed",
+                    one.took());
+        }
+        return table;
     }
 
     private static String time(Webhooks.Attempt attempt) {

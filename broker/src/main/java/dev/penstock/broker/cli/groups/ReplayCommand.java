@@ -165,6 +165,12 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
 
     private String effect(Replay plan) {
         String again = "group '" + group + "' would get " + Quantities.count(plan.events(), "event") + " again";
+        if (plan.changedRowsPartial()) {
+            return again + "; retention has deleted some of the later changes, so a consumer that keeps rows "
+                    + (plan.changedRows() == 0
+                            ? "may end with old states"
+                            : "would end with an old state of at least " + Quantities.count(plan.changedRows(), "row"));
+        }
         if (plan.changedRows() == 0) {
             return again;
         }

@@ -52,10 +52,17 @@ public final class ReplayProgress {
                 one.start(),
                 ifCounted(one, one.until()),
                 ifCounted(one, one.events()),
-                ifCounted(one, one.changedRows()),
+                ifCounted(one, changedRows(one)),
                 one.settled(),
                 Objects.requireNonNullElse(one.failure(), "")));
         table.print(out);
+    }
+
+    private static Object changedRows(Replay replay) {
+        if (!replay.changedRowsPartial()) {
+            return replay.changedRows();
+        }
+        return replay.changedRows() == 0 ? "unknown" : "at least " + replay.changedRows();
     }
 
     /** The end and the counts are not known before the range has been read. */

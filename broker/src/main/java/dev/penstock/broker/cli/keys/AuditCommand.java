@@ -86,7 +86,7 @@ public final class AuditCommand extends ClientCommand implements Runnable {
         for (JsonNode entry : found.path("entries")) {
             Stream<String> cells = Stream.of(
                             "key", "status", "operation", "object", "reason", "address", "node", "request_id")
-                    .map(member -> entry.path(member).asText());
+                    .map(member -> cell(entry, member));
             table.row(Stream.of(Stream.of(Quantities.time(entry.path("at").asText())), cells, Stream.of(changes(entry)))
                     .flatMap(part -> part)
                     .toArray());
@@ -102,6 +102,11 @@ public final class AuditCommand extends ClientCommand implements Runnable {
         if (!silent.isEmpty()) {
             session.err().println("without the entries of " + String.join(", ", silent) + ", which did not answer");
         }
+    }
+
+    private static String cell(JsonNode entry, String member) {
+        boolean isRevoked = member.equals("reason") && entry.path("key_revoked").asBoolean();
+        return entry.path(member).asText() + (isRevoked ? " (revoked)" : "");
     }
 
     private static String changes(JsonNode entry) {

@@ -5,6 +5,7 @@ import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.sinks.archive.Archiver;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.archive.ArchiveAccess;
+import dev.penstock.storage.archive.ArchiveFile;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.ForeignText;
 import java.io.IOException;
@@ -129,7 +130,7 @@ final class ArchiveRunner implements SinkRunner {
     private void succeeded(Archiver.Step taken, Now began) {
         taken.written().ifPresent(file -> {
             int events = Math.toIntExact(file.to() - file.from());
-            report(began, events, Outcome.ACCEPTED);
+            report(began, events, Outcome.ACCEPTED, Optional.of(file));
             parts.delivery().activities().archived(group, events, file.commits().latestMicros());
         });
         if (taken.written().isPresent() || !taken.hasMore()) {
@@ -146,7 +147,7 @@ final class ArchiveRunner implements SinkRunner {
         isOutdated = true;
         Outcome outcome = outcomeOf(failure);
         Now now = parts.now();
-        report(began, 0, outcome);
+        report(began, 0, outcome, Optional.empty());
         health.failed(spec, outcome, now.wallMillis());
         sendWindow = sendWindow.failed(true, 0, now.millis());
         catalog.showPause(group, sendWindow.pausedUntilWallMillis(now));
@@ -163,9 +164,10 @@ final class ArchiveRunner implements SinkRunner {
     }
 
     /** A file has too many events to list them. */
-    private void report(Now began, int events, Outcome outcome) {
+    private void report(Now began, int events, Outcome outcome, Optional<ArchiveFile> file) {
         long millis = parts.now().millis() - began.millis();
-        catalog.sent(group, new Attempt(began.wallMillis(), millis, List.of(), List.of(), 1, events, 0, 0, outcome));
+        catalog.sent(
+                group, new Attempt(began.wallMillis(), millis, List.of(), List.of(), 1, events, 0, 0, outcome, file));
     }
 
     private void close(@Nullable Archiver done) {

@@ -3,7 +3,9 @@ package dev.penstock.broker.engine.sinks;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.archive.ArchiveFile;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A batch that was sent, and what came of it.
@@ -16,6 +18,7 @@ import java.util.List;
  * @param rejected how many events have used up a delivery
  * @param failed how many events are not acknowledged; in an ordered group these are all from the first failure on
  * @param outcome the first outcome that is a failure, or else the first one
+ * @param file what an archive has written
  */
 public record Attempt(
         long wallMillis,
@@ -26,7 +29,21 @@ public record Attempt(
         int accepted,
         int rejected,
         int failed,
-        Outcome outcome) {
+        Outcome outcome,
+        Optional<ArchiveFile> file) {
+
+    public Attempt(
+            long wallMillis,
+            long millis,
+            List<String> events,
+            List<Long> offsets,
+            int deliveries,
+            int accepted,
+            int rejected,
+            int failed,
+            Outcome outcome) {
+        this(wallMillis, millis, events, offsets, deliveries, accepted, rejected, failed, outcome, Optional.empty());
+    }
 
     /** A batch in flight. It keeps no event, so that their memory is free as soon as the sink has dropped them. */
     record Begun(long wallMillis, List<String> events, List<Long> offsets, int deliveries) {

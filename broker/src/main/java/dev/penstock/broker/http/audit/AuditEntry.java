@@ -14,6 +14,7 @@ import java.util.Map;
  * @param object named by the request: text of the client
  * @param address of the client, or of the last proxy that is not trusted
  * @param changes what the request has set, from {@link AuditedValues}
+ * @param keyRevoked whether the key of a denied request had been revoked
  */
 public record AuditEntry(
         String reason,
@@ -23,7 +24,8 @@ public record AuditEntry(
         String object,
         String address,
         String requestId,
-        Map<String, String> changes) {
+        Map<String, String> changes,
+        boolean keyRevoked) {
 
     public static final String DENIED = "denied";
     public static final String ALLOWED = "allowed";
@@ -31,6 +33,18 @@ public record AuditEntry(
     public AuditEntry(
             String reason, int status, String key, String operation, String object, String address, String requestId) {
         this(reason, status, key, operation, object, address, requestId, Map.of());
+    }
+
+    public AuditEntry(
+            String reason,
+            int status,
+            String key,
+            String operation,
+            String object,
+            String address,
+            String requestId,
+            Map<String, String> changes) {
+        this(reason, status, key, operation, object, address, requestId, changes, false);
     }
 
     boolean isDenied() {
@@ -54,6 +68,9 @@ public record AuditEntry(
             }
             out.writeNumberField("status", status);
             out.writeStringField("key", key);
+            if (keyRevoked) {
+                out.writeBooleanField("key_revoked", true);
+            }
             out.writeStringField("operation", operation);
             out.writeStringField("object", object);
             out.writeStringField("address", address);

@@ -161,6 +161,11 @@ public final class Authenticator {
         return keys.isNamed(id) ? id : "";
     }
 
+    /** For the audit trail only. A response must not tell a revoked key from one that never existed. */
+    public boolean isRevokedKey(String id) {
+        return keys.isRevoked(id);
+    }
+
     /** Decides with the keys that this node has applied. */
     Outcome evaluate(Request request) {
         List<String> values = request.headers().all("Authorization");

@@ -51,6 +51,10 @@ public final class KeyLookup {
         return configured.containsKey(id) || ring.isNamed(id);
     }
 
+    boolean isRevoked(String id) {
+        return !configured.containsKey(id) && ring.isRevoked(id);
+    }
+
     private static List<ApiKey> keys(KeyRing.Known known) {
         Set<Permission> permissions = known.scopes().stream()
                 .flatMap(text -> permission(text).stream())

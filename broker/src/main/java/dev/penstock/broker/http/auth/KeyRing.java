@@ -128,6 +128,15 @@ public final class KeyRing {
         }
     }
 
+    /** True if this node knows that the key with this id is revoked. */
+    boolean isRevoked(String id) {
+        try {
+            return current().revoked.contains(id);
+        } catch (Refused noState) {
+            return false;
+        }
+    }
+
     private Known goodNow(Kept kept) {
         List<String> secrets = kept.known.secrets();
         boolean previousIsVoid = secrets.size() > kept.secretsForEver && logTimeMillis() >= kept.previousUntilMillis;

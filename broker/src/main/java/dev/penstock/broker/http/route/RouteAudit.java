@@ -72,7 +72,16 @@ final class RouteAudit {
     private void add(
             Exchange exchange, HttpCounters.Denial reason, int status, String key, String route, String object) {
         counters.denied(reason);
-        trail.add(new AuditEntry(reason.word(), status, key, route, object, address(exchange), exchange.requestId()));
+        trail.add(new AuditEntry(
+                reason.word(),
+                status,
+                key,
+                route,
+                object,
+                address(exchange),
+                exchange.requestId(),
+                Map.of(),
+                authenticator.isRevokedKey(key)));
     }
 
     void changed(Exchange exchange, Route route, Response response) {

@@ -214,6 +214,20 @@ class WebhooksCommandTest extends OnFakeApi {
                 """);
     }
 
+    @Test
+    void shouldListTheFilesOfAnArchiveAsItsAttempts() {
+        String common = "{\"at\":\"2026-11-21T10:00:00Z\",\"events\":[],\"failed\":0,\"took\":\"9ms\",\"body\":\"\",";
+        api.responses(
+                "GET /v1/sinks/lake/attempts",
+                "{\"attempts\":[" + common + "\"failure\":\"the disk is full\"}," + common
+                        + "\"file\":{\"name\":\"f\",\"start\":\"4\",\"until\":\"9\",\"events\":5,\"bytes\":700}}]}");
+
+        assertThat(run("sinks", "attempts", "lake").out())
+                .containsPattern("10:00:00 +- +- +failed +9ms")
+                .containsPattern("10:00:00 +4 +5 +written +9ms")
+                .contains("failure: the disk is full");
+    }
+
     /** An answer is the text of a stranger. */
     @Test
     void shouldListAttemptsWithAnswersAsPlainText() {

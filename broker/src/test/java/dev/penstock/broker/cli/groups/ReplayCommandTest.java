@@ -66,6 +66,17 @@ class ReplayCommandTest extends OnFakeApi {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, unknown, may end with old states", "2, at least 2, an old state of at least 2 rows"})
+    void shouldShowALowerBoundOfTheChangedRowsAsOne(int changedRows, String cell, String effect) {
+        api.responses(BEGIN, replay("planned", changedRows).replace("{", "{\"changed_rows_partial\":true,"));
+
+        CliRun planned = run("replay", "g", "--at", "4", "--changed-rows", "range_only", "--dry-run");
+
+        assertThat(planned.out()).contains(cell);
+        assertThat(planned.err()).contains(effect);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"--at 4 --no-end", "--to 4", "--at latest"})
     void shouldNameTheSeekForWhatOnlyItDoes(String options) {
         CliRun refused = run(("replay g --yes " + options).split(" ", -1));

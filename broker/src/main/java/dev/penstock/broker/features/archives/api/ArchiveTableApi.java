@@ -8,6 +8,8 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.features.archives.answers.Answer;
 import dev.penstock.broker.features.archives.answers.Answers;
 import dev.penstock.broker.features.destinations.api.SinkRoutes;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.bind.Words;
@@ -17,13 +19,18 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.sinks.types.archive.ArchiveBackfills;
+import dev.penstock.storage.archive.ArchiveFile;
+import dev.penstock.storage.archive.ArchiveProgress;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.SinkRecord;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +57,25 @@ public record ArchiveTableApi(AppliedState state, Clock wallClock, ReaderPool re
             @Safe @Doc("Why that backfill has failed, or is useless.") @Nullable
             Failure obstacle) {}
 
+    @Doc(
+            "What the target has confirmed. It is missing before the first file. A lifecycle rule may have deleted the oldest files since.")
+    record ArchiveReach(
+            @Safe @Doc("The first offset.") @As(Codecs.Offset.class)
+            long start,
+
+            @Safe @Doc("The offset after the last archived event.") @As(Codecs.Offset.class)
+            long until,
+
+            @Safe @Doc("The latest commit time among these events.")
+            Optional<Instant> committedAt) {}
+
     record ArchiveTables(
             @Safe @Doc("The period of the archive's own backfills. It is 0 if the archive takes none.")
             Duration backfillEvery,
 
-            @Safe @Doc("The published tables, by name.") List<ArchiveTable> tables) {}
+            @Safe @Doc("The published tables, by name.") List<ArchiveTable> tables,
+
+            @Safe Optional<ArchiveReach> reach) {}
 
     public List<Route> routes() {
         return List.of(SinkRoutes.API
@@ -80,8 +101,23 @@ public record ArchiveTableApi(AppliedState state, Clock wallClock, ReaderPool re
                     Duration.ofMillis(ArchiveBackfills.everyMillis(sink.config())),
                     Answers.of(view, sink, wallClock.millis()).tables().stream()
                             .map(ArchiveTableApi::shown)
-                            .toList());
+                            .toList(),
+                    reachOf(ArchiveProgress.of(view.record(sink, SinkRecord.Kind.ARCHIVE)), sink.readPosition()));
         }
+    }
+
+    /** The last file counts only when the position of the sink has passed it. */
+    private static Optional<ArchiveReach> reachOf(ArchiveProgress progress, long position) {
+        return progress.archived(position).map(archived -> {
+            ArchiveFile last = progress.last().orElseThrow();
+            long micros = archived.equals(last.name())
+                    ? last.commits().latestMicros()
+                    : last.commits().earlierMicros();
+            return new ArchiveReach(
+                    progress.first().orElse(last).name().first(),
+                    archived.last() + 1,
+                    micros > 0 ? Optional.of(Instant.EPOCH.plus(micros, ChronoUnit.MICROS)) : Optional.empty());
+        });
     }
 
     private static ArchiveTable shown(Answer answer) {

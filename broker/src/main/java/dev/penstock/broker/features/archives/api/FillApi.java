@@ -26,9 +26,11 @@ import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.sinks.types.archive.ArchiveAccess;
+import dev.penstock.storage.archive.FileName;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Fill;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamName;
 import dev.penstock.storage.model.StreamState;
@@ -88,6 +90,10 @@ public record FillApi(FillService fills, ReaderPool readers) {
 
     record StreamFill(
             @Safe String stream,
+
+            @Safe @Doc("The sink of this cluster that writes the archive, if there is one.")
+            Optional<String> sink,
+
             @Safe @Words({"filling", "done"}) String state,
 
             @Safe @Doc("The first offset.") @As(Codecs.Offset.class)
@@ -169,14 +175,23 @@ public record FillApi(FillService fills, ReaderPool readers) {
         try (MachineView view = fills.state().openView()) {
             return view.streams().stream()
                     .filter(wanted)
-                    .flatMap(stream -> view.fill(stream).map(fill -> shown(stream, fill)).stream())
+                    .flatMap(stream -> view.fill(stream).map(fill -> shown(view, stream, fill)).stream())
                     .toList();
         }
     }
 
-    private StreamFill shown(StreamState stream, Fill fill) {
+    private static Optional<String> writerOf(MachineView view, Fill fill) {
+        return view.history()
+                .flatMap(cluster -> view.sinks().stream()
+                        .filter(sink -> FileName.histories(cluster, sink.id()).contains(fill.history()))
+                        .map(GroupState::name)
+                        .findFirst());
+    }
+
+    private StreamFill shown(MachineView view, StreamState stream, Fill fill) {
         return new StreamFill(
                 stream.name(),
+                writerOf(view, fill),
                 fill.isDone(stream) ? "done" : "filling",
                 stream.shown(fill.from()),
                 stream.shown(fill.to()),

@@ -76,6 +76,11 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
             @Safe @Doc("The number of rows of the range that had a later change when the replay began.")
             long changedRows,
 
+            @Safe
+            @Doc(
+                    "Whether `changed_rows` is only a lower bound, because `range_only` does not read the later changes that retention has deleted.")
+            boolean changedRowsPartial,
+
             @Safe @Doc("Whether it also repeats these later changes, so that `sent` can exceed `events`.")
             boolean toPresent,
 
@@ -99,6 +104,7 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
                     replay.until(),
                     replay.events(),
                     replay.changedRows(),
+                    replay.changedRowsPartial(),
                     replay.way() == ReplayService.ChangedRows.TO_PRESENT,
                     replay.sent(),
                     replay.settled(),

@@ -87,6 +87,7 @@ public final class ReplayService implements AutoCloseable {
      * @param until the offset after the range, as clients see it
      * @param events the events of the range that the group's filter selects
      * @param changedRows the rows of the range that had a later change when the replay began
+     * @param changedRowsPartial whether that is a lower bound, because later changes that only an archive has were not read
      * @param sent the messages that the group has got, which with {@link ChangedRows#TO_PRESENT} can be more than {@code events}
      * @param settled those of them that are acknowledged or dead letters
      * @param failure why it has failed, or why a fill gets no further
@@ -99,6 +100,7 @@ public final class ReplayService implements AutoCloseable {
             ChangedRows way,
             long events,
             long changedRows,
+            boolean changedRowsPartial,
             long sent,
             long settled,
             long startedWallMillis,
@@ -279,6 +281,7 @@ public final class ReplayService implements AutoCloseable {
                 replay.request().way() == Replay.Way.TO_PRESENT ? ChangedRows.TO_PRESENT : ChangedRows.RANGE_ONLY,
                 range.events(),
                 range.changedRows(),
+                !replay.reachesPresent() && range.to() < range.logFrom(),
                 replay.progress().sent(),
                 replay.progress().settled(),
                 replay.startedWallMillis(),

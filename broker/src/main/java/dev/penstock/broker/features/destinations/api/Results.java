@@ -6,10 +6,13 @@ import dev.penstock.base.text.Ulid;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.features.destinations.SinkTester;
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.archive.ArchiveFile;
 import dev.penstock.storage.model.Failure;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,11 +79,39 @@ final class Results {
         }
     }
 
+    @Doc("The range that an archive has written. Its attempts list no `events`.")
+    record WrittenFile(
+            @Safe @Doc("The file with the events, below the target.")
+            String name,
+
+            @Safe @Doc("The first offset.") @As(Codecs.Offset.class)
+            long start,
+
+            @Safe @Doc("The offset after the last event.") @As(Codecs.Offset.class)
+            long until,
+
+            @Safe long events,
+
+            @Safe @Doc("The size of the file and its index.")
+            long bytes) {
+
+        static WrittenFile of(ArchiveFile file) {
+            return new WrittenFile(
+                    file.events().name(),
+                    file.name().first(),
+                    file.name().last() + 1,
+                    file.to() - file.from(),
+                    file.bytes());
+        }
+    }
+
     record SinkAttempt(
             @JsonUnwrapped Batch batch,
 
-            @Safe @Doc("Why the first of these events has failed.") @Nullable
-            Failure failure) {
+            @Safe @Doc("Why the first of these events has failed, or why an archive could not write.") @Nullable
+            Failure failure,
+
+            @Safe Optional<WrittenFile> file) {
 
         static SinkAttempt of(Attempt attempt) {
             Failure ofRequest = failureOfRequest(attempt.outcome());
@@ -88,7 +119,8 @@ final class Results {
                     Batch.of(attempt),
                     ofRequest != null
                             ? ofRequest
-                            : Described.unlessEmpty(attempt.outcome().failure()));
+                            : Described.unlessEmpty(attempt.outcome().failure()),
+                    attempt.file().map(WrittenFile::of));
         }
     }
 

@@ -133,6 +133,8 @@ record TraceApi(GroupService groups, ReaderPool readers) {
             @Safe @Doc("Why it is not known whether a consumer has acknowledged the event.")
             Optional<String> doubt,
 
+            @Safe @Doc("The same as `doubt`, for programs.") Optional<Doubt> doubtCode,
+
             @Safe Optional<FilterMismatch> mismatch) {}
 
     record Death(
@@ -242,6 +244,7 @@ record TraceApi(GroupService groups, ReaderPool readers) {
                         .or(() -> group.message().flatMap(Unsettled::lastError)),
                 causes.filterError(),
                 causes.doubt().map(Doubt::text),
+                causes.doubt(),
                 causes.mismatch().map(one -> new FilterMismatch(one.kind(), one.detail(), one.condition())));
     }
 }

@@ -70,6 +70,9 @@ public final class AuditApi {
             @Safe @Doc("The id of the key. Empty if there never was such a key.")
             String key,
 
+            @Safe @Doc("Present and true if the key of a denied request had been revoked.")
+            Optional<Boolean> keyRevoked,
+
             @Safe @Doc("The operation, as in the label `route` of the metrics.")
             String operation,
 

@@ -66,6 +66,10 @@ class ReplayFromArchiveIT {
 
         assertThat(replays.plan(inserts)).returns(3L, Replays.Replay::events).returns(3L, Replays.Replay::changedRows);
         assertThatThrownBy(() -> replays.begin(inserts)).hasMessageContaining("3 rows of the range have changed");
+        assertThat(replays.plan(inserts).changedRowsPartial()).isFalse();
+        assertThat(replays.plan(inserts.changedRows(Replays.ChangedRows.RANGE_ONLY)))
+                .returns(2L, Replays.Replay::changedRows)
+                .returns(true, Replays.Replay::changedRowsPartial);
         Replays.Range toPresent = inserts.changedRows(Replays.ChangedRows.TO_PRESENT);
         Long id = replays.begin(toPresent).id();
         assertThatThrownBy(() -> replays.plan(inserts)).hasMessageContaining("one replay at a time");

@@ -142,6 +142,10 @@ class AuditApiTest extends OnTestNode {
                         "unknown_key 401 ADMIN GET /v1/cluster /v1/cluster",
                         "unknown_key 401 GONE GET /v1/cluster /v1/cluster");
         assertThat(entries("?key=GONE&limit=1")).hasSize(1);
+        assertThat(client.call("GET", "/v1/audit?key=GONE", TestNode.ADMIN, "").text())
+                .contains("\"key_revoked\":true");
+        assertThat(client.call("GET", "/v1/audit?key=ADMIN", TestNode.ADMIN, "").text())
+                .doesNotContain("key_revoked");
         assertThat(entries("?outcome=allowed")).isEmpty();
         assertThat(node.counters.denials(Denial.UNKNOWN_KEY)).isEqualTo(3);
         assertThat(node.counters.denials(Denial.MALFORMED)).isEqualTo(1);
