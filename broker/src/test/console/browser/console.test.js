@@ -10,6 +10,7 @@ import {consumers} from './consumers.js';
 import {documents} from './documents.js';
 import {events} from './events.js';
 import {api, demoInfo, DIRECTORY, PORT, startDemo, startNode, stopDemo} from './programs.js';
+import {results} from './results.js';
 import {snippets} from './snippets.js';
 import {launch, signIn, stage} from './tab.js';
 import {tutorials} from './tutorials.js';
@@ -60,6 +61,7 @@ describe('the console', {concurrency: 2}, () => {
 
     describe('on a single node', {concurrency: 1}, () => {
         describe('that is new', () => onANode(PORT + 10, '', {'without a source': walk, 'with the tutorials of others': tutorials}));
-        describe('that has a schedule', () => onANode(PORT + 11, BACKUP_SETTINGS, {'with backups': backups}));
+        describe('that has a schedule', () =>
+            onANode(PORT + 11, BACKUP_SETTINGS, {'with backups': backups, 'with results that differ from the request': results}));
     });
 });

@@ -79,7 +79,7 @@ export const documents = {
         await sees(tab, 'name=<b>Old</b>');
         await assertAccessible(tab);
         await pressAndConfirm(tab, 'Dismiss the rows');
-        await sees(tab, 'The held rows are dismissed.');
+        await sees(tab, 'still held are dismissed.');
         await press(tab, 'Pause');
         await sees(tab, /^Paused$/);
         assert.equal((await api(demo, 'GET', 'timers/doors')).held, 0);

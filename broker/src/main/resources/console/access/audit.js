@@ -11,10 +11,19 @@ import {card, empty, loaded, notice, PageHead} from '../ui/layout.js';
 import {pager, table} from '../ui/table.js';
 import {isolated, mark, mono, Time} from '../ui/text.js';
 
+/** The reason `unknown_key` also covers the keys that the cluster knows. @param {Api.AuditEntry} entry */
+function cause({reason, status, key, key_revoked: isRevoked}) {
+    if (isRevoked) {
+        return 'revoked key';
+    }
+    return reason === 'unknown_key' && key ? 'secret not accepted' : reason?.replaceAll('_', ' ') ?? `status ${status}`;
+}
+
 /** @param {Api.AuditEntry} entry */
-const outcome = ({outcome: word, status, reason, left_out: more}) => [
-    mark(word === 'denied' ? {tone: 'bad', word: 'Denied'} : status < 400 ? {tone: 'good', word: 'Done'} : {tone: 'warn', word: 'Failed'}),
-    status >= 400 && h('span.hint', reason?.replaceAll('_', ' ') ?? `status ${status}`),
+const outcome = ({left_out: more, ...entry}) => [
+    mark(entry.outcome === 'denied' ? {tone: 'bad', word: 'Denied'} : entry.status >= 400 ? {tone: 'warn', word: 'Failed'}
+        : entry.status === 202 ? {tone: 'info', word: 'Begun'} : {tone: 'good', word: 'Done'}),
+    entry.status >= 400 && h('span.hint', cause(entry)),
     more && h('span.hint', `and ${count(more)} before it`),
 ];
 
@@ -45,7 +54,8 @@ export const page = component(({route}) => {
     const at = (/** @type {string} */ place) => href(['audit'], {...route.query, cursor: place});
     return [
         PageHead({title: 'Audit',
-            lead: 'Who changed what, and which requests were denied, on all nodes. Reads and previews are not recorded.'}),
+            lead: 'Who changed what, and which requests were denied, on all nodes. Reads and dry runs are not recorded. Checks of '
+                + 'databases and timers, tests of destinations and previews of documents are, also when a page runs them by itself.'}),
         !refused && h('div.narrow', fieldRow(
             Field({label: 'Key', type: 'search', value: key, placeholder: 'All keys', onInput: (text) => amend({key: text, cursor: ''})}),
             Select({label: 'Outcome', value: chosen, onChange: (word) => amend({outcome: word, cursor: ''}),

@@ -59,7 +59,8 @@ const NewKey = component(() => {
 /** @type {Component<{id: string}>} */
 const Rotate = component(({id}) => {
     const [overlap, setOverlap] = useState('12h');
-    return actionForm({action: actions.rotateKey(id, overlap), label: 'Rotate', done: () => `${id} has a new secret.`, next: showSecret},
+    return actionForm({action: actions.rotateKey(id, overlap), label: 'Rotate', next: showSecret,
+        done: (key) => `${key.id} has a new secret.`},
         Field({label: 'Overlap', value: overlap, onInput: setOverlap, required: true,
             hint: 'The present secret works for this much longer. A secret from before an earlier rotation ends at once.'}));
 });

@@ -12,6 +12,9 @@ const request = (method, segments, command, body) => ({method, path: path(['v1',
 /** @param {(string | number)[]} segments @param {string[]} command @param {object} [body] */
 const post = (segments, command, body) => request('POST', segments, command, body);
 
+/** @param {(string | number)[]} segments @param {string[]} command @param {object} body */
+const create = (segments, command, body) => ({...post(segments, command, body), creates: true});
+
 /** @param {Api.Filter} [filter] */
 const filterOptions = (filter) => ({table: filter?.tables, action: filter?.actions, where: filter?.where});
 
@@ -62,7 +65,7 @@ export const listTables = (database) =>
 /** @param {Api.Database & {name: string}} source */
 export function addSource(source) {
     const command = words('sources add', [source.name, withoutPassword(source.url)], databaseOptions(source));
-    return /** @type {Api.Action<Api.Source>} */ (postDatabase(['sources'], command, source));
+    return /** @type {Api.Action<Api.Created<Api.Source>>} */ ({...postDatabase(['sources'], command, source), creates: true});
 }
 
 /** @type {(source: string, change: Api.SourceChange) => Api.Action<Api.Source>} */
@@ -98,16 +101,19 @@ export const fixSource = (source, statements, as) => ({
     shown: {statements, as: maskedRole(as)},
 });
 
-/** @type {(source: string, table: string, as?: Api.Role) => Api.Action<unknown>} */
+/** @type {(source: string, table: string, as?: Api.Role) => Api.Action<Api.Schema<'AddedTables'>>} */
 export const addTable = (source, table, as) => ({
     ...post(['sources', source, 'tables'], words('sources add-table', [source, table], {as: as?.user}), {tables: [table], as}),
     shown: {tables: [table], as: maskedRole(as)},
 });
 
-/** @type {(source: string, verb: 'pause' | 'resume' | 'accept-gap') => Api.Action<unknown>} */
+/** @type {(source: string, verb: 'pause' | 'resume') => Api.Action<Api.Source>} */
 export const controlSource = (source, verb) => post(['sources', source, verb], words(`sources ${verb}`, [source]));
 
-/** @type {(source: string) => Api.Action<unknown>} */
+/** @type {(source: string) => Api.Action<Api.Schema<'AcceptedGap'>>} */
+export const acceptGap = (source) => post(['sources', source, 'accept-gap'], words('sources accept-gap', [source]));
+
+/** @type {(source: string) => Api.Action<Api.Schema<'AcceptedGap'>>} */
 export const resyncForAll = (source) =>
     post(['sources', source, 'resync'], words('sources resync', [source], {accept: 'shared_backfill'}), {accept: ['shared_backfill']});
 
@@ -115,7 +121,7 @@ export const resyncForAll = (source) =>
 export const deleteSource = (source, drop) =>
     ({method: 'DELETE', path: path(['v1', 'sources', source], {drop}), command: words('sources delete', [source], {drop})});
 
-/** @type {(stream: string, retention: Api.Retention | null) => Api.Action<unknown>} */
+/** @type {(stream: string, retention: Api.Retention | null) => Api.Action<Api.Stream>} */
 export const retain = (stream, retention) => request('PATCH', ['streams', stream], words('streams retention', [stream], {
     'disk-share': retention?.disk_share, 'time': retention?.time, 'bytes': retention?.bytes, 'hold-bytes': retention?.hold_bytes,
     'unlimited': retention === null,
@@ -124,17 +130,17 @@ export const retain = (stream, retention) => request('PATCH', ['streams', stream
 /** @type {(stream: string, table: string) => Api.Action<{recipients: Api.Recipients}>} */
 export const previewBackfill = (stream, table) => post(['backfills', 'preview'], [], {stream, table});
 
-/** @type {(source: string, table: string, group?: string) => Api.Action<unknown>} */
+/** @type {(source: string, table: string, group?: string) => Api.Action<Api.Created<Api.Backfill>>} */
 export const startBackfill = (source, table, group) =>
-    post(['sources', source, 'backfills'], words('backfill start', [table], {source, group, paced: Boolean(group)}),
+    create(['sources', source, 'backfills'], words('backfill start', [table], {source, group, paced: Boolean(group)}),
         {table, group, paced: group ? true : undefined});
 
-/** @type {(backfill: Api.Backfill, verb: 'pause' | 'resume' | 'cancel') => Api.Action<unknown>} */
+/** @type {(backfill: Api.Backfill, verb: 'pause' | 'resume' | 'cancel') => Api.Action<Api.Backfill>} */
 export const controlBackfill = ({source, id}, verb) =>
     post(['sources', source, 'backfills', id, verb], words(`backfill ${verb}`, [String(id)], {source}));
 
-/** @type {(consumer: Api.NewConsumer) => Api.Action<{secret?: string}>} */
-export const createGroup = (consumer) => post(['groups'], words('groups create', [consumer.name], consumerOptions(consumer)), consumer);
+/** @type {(consumer: Api.NewConsumer) => Api.Action<Api.Created<{name: string, secret?: string}>>} */
+export const createGroup = (consumer) => create(['groups'], words('groups create', [consumer.name], consumerOptions(consumer)), consumer);
 
 /** @type {(base: string, stream: string, name: string, attributes: Record<string, string>) => Api.Action<unknown>} */
 export const createQueue = (base, stream, name, attributes) => ({
@@ -144,7 +150,7 @@ export const createQueue = (base, stream, name, attributes) => ({
         'attributes': Object.entries(attributes).map((pair) => pair.join('=')).join(',')}),
 });
 
-/** @type {(consumer: Api.NewConsumer, endpoint: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<{secret?: string}>} */
+/** @type {(consumer: Api.NewConsumer, endpoint: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<Api.Webhook>} */
 export const createWebhook = (consumer, endpoint, definitions) => ({
     ...post(['webhooks'], words('webhooks add', [consumer.name, String(endpoint.url ?? 'URL')],
         {...consumerOptions(consumer), ...endpointOptions(definitions, {...endpoint, url: null})}),
@@ -154,10 +160,10 @@ export const createWebhook = (consumer, endpoint, definitions) => ({
 
 /**
  * @type {(consumer: Api.NewConsumer, type: string, settings: Api.SinkSettings, definitions: Api.SinkSetting[])
- *     => Api.Action<{secret?: string}>}
+ *     => Api.Action<Api.Created<Api.Sink>>}
  */
 export const createSink = (consumer, type, settings, definitions) => ({
-    ...post(['sinks'], words(`sinks add ${type}`, [consumer.name], {...sinkOptions(definitions, settings), ...consumerOptions(consumer)}),
+    ...create(['sinks'], words(`sinks add ${type}`, [consumer.name], {...sinkOptions(definitions, settings), ...consumerOptions(consumer)}),
         {...consumer, type, ...settings}),
     shown: {...consumer, type, ...withoutSecrets(definitions, settings)},
 });
@@ -172,22 +178,22 @@ export const testDestination = ({command, body, shown}) =>
 /** @type {(sink: string) => Api.Action<Api.TestResult>} */
 export const testSink = (sink) => post(['sinks', sink, 'test'], words('sinks test', [sink]));
 
-/** @type {(sink: string, changes: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<unknown>} */
+/** @type {(sink: string, changes: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<Api.Sink>} */
 export const updateSink = (sink, changes, definitions) => ({
     ...request('PATCH', ['sinks', sink], words('sinks update', [sink], sinkOptions(definitions, changes)), changes),
     shown: withoutSecrets(definitions, changes),
 });
 
-/** @type {(sink: string) => Api.Action<unknown>} */
+/** @type {(sink: string) => Api.Action<Api.Sink>} */
 export const acceptSinkGap = (sink) => post(['sinks', sink, 'accept-gap'], words('sinks accept-gap', [sink]));
 
-/** @type {(sink: string, repair: boolean) => Api.Action<unknown>} */
+/** @type {(sink: string, repair: boolean) => Api.Action<Api.SinkVerification>} */
 export const verifySink = (sink, repair) => post(['sinks', sink, 'verify'], words('sinks verify', [sink], {repair}), {repair});
 
-/** @type {(sink: string) => Api.Action<unknown>} */
+/** @type {(sink: string) => Api.Action<Api.SinkVerification>} */
 export const cancelVerification = (sink) => post(['sinks', sink, 'verification', 'cancel'], words('sinks verify', [sink], {cancel: true}));
 
-/** @type {(sink: string, offset: string, transaction: boolean) => Api.Action<unknown>} */
+/** @type {(sink: string, offset: string, transaction: boolean) => Api.Action<Api.Schema<'Skipped'>>} */
 export const skipSinkEvent = (sink, offset, transaction) =>
     post(['sinks', sink, 'skip'], words('sinks skip', [sink], {offset, transaction}), {offset, transaction});
 
@@ -199,7 +205,7 @@ function filterChanges(before, after) {
         clear: changed.filter((part) => !after[part]?.length)};
 }
 
-/** @type {(group: Pick<Api.Group, 'name' | 'filter' | 'transform'>, wanted: Api.Settings) => Api.Action<unknown>} */
+/** @type {(group: Pick<Api.Group, 'name' | 'filter' | 'transform'>, wanted: Api.Settings) => Api.Action<Api.Group>} */
 export function updateGroup({name, filter, transform}, wanted) {
     const change = {
         ...wanted,
@@ -213,7 +219,7 @@ export function updateGroup({name, filter, transform}, wanted) {
 /** @param {Api.Group} group */
 const nounOf = (group) => (group.delivery === 'webhook' ? 'webhooks' : group.delivery === 'sink' ? 'sinks' : 'groups');
 
-/** @type {(group: Api.Group, verb: 'pause' | 'resume') => Api.Action<unknown>} */
+/** @type {(group: Api.Group, verb: 'pause' | 'resume') => Api.Action<Api.Controlled>} */
 export const controlGroup = (group, verb) => post([nounOf(group), group.name, verb], words(`${nounOf(group)} ${verb}`, [group.name]));
 
 /** @type {(group: Api.Group, offset?: string) => Api.Action<{retried: number}>} */
@@ -223,7 +229,7 @@ export const retryNow = (group, offset) =>
 /** @type {(group: Api.Group) => Api.Action<unknown>} */
 export const deleteGroup = (group) => request('DELETE', [nounOf(group), group.name], words(`${nounOf(group)} delete`, [group.name]));
 
-/** @type {(group: string) => Api.Action<unknown>} */
+/** @type {(group: string) => Api.Action<Api.Schema<'AcceptedLosses'>>} */
 export const acceptLoss = (group) => post(['groups', group, 'accept-loss'], words('groups accept-loss', [group]));
 
 /** @type {(group: string, offset: string) => Api.Action<unknown>} */
@@ -261,7 +267,7 @@ export const deleteDeadLetters = (group, numbers) => request('DELETE', ['groups'
 export const receive = (group) =>
     post(['groups', group, 'receive'], words('receive', [group], {max: 10, ack: true}), {max: 10, wait: '2s'});
 
-/** @type {(group: string, receipts: string[]) => Api.Action<unknown>} */
+/** @type {(group: string, receipts: string[]) => Api.Action<Api.Schema<'Results'>>} */
 export const acknowledge = (group, receipts) => post(['groups', group, 'ack'], [], {receipts});
 
 /** @type {(stream: string, filter: Api.Filter, settings?: Api.Settings) => Api.Action<Api.FilterTest>} */
@@ -288,7 +294,7 @@ export const testEndpoint = (endpoint, definitions) => ({
 /** @type {(webhook: string) => Api.Action<Api.TestResult>} */
 export const testWebhook = (webhook) => post(['webhooks', webhook, 'test'], words('webhooks test', [webhook]));
 
-/** @type {(webhook: string, endpoint: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<unknown>} */
+/** @type {(webhook: string, endpoint: Api.SinkSettings, definitions: Api.SinkSetting[]) => Api.Action<Api.Webhook>} */
 export const updateWebhook = (webhook, endpoint, definitions) => ({
     ...request('PATCH', ['webhooks', webhook], words('webhooks update', [webhook], endpointOptions(definitions, endpoint)),
         endpoint),
@@ -312,10 +318,10 @@ export const revokeKey = (id) => request('DELETE', ['keys', id], words('keys rev
 /** @type {() => Api.Action<{changed: boolean}>} */
 export const startBackupsOver = () => post(['backup', 'start-over'], words('backup start-over', [], {yes: true}));
 
-/** @type {(to: string) => Api.Action<{state: string}>} */
+/** @type {(to: string) => Api.Action<Api.Schema<'Members'>>} */
 export const transferLeadership = (to) => post(['cluster', 'transfer-leader'], words('cluster transfer-leader', [to]), {to});
 
-/** @type {() => Api.Action<unknown>} */
+/** @type {() => Api.Action<Api.Schema<'FinishedUpgrade'>>} */
 export const finalizeUpgrade = () => post(['cluster', 'finalize-upgrade'], words('cluster finalize-upgrade', []));
 
 /** @type {(stream: string, tree: Api.Tree) => Api.Action<Api.DocumentPreview>} */
@@ -325,9 +331,9 @@ export const previewTree = (stream, tree) =>
 /** @type {(name: string) => Api.Action<Api.DocumentPreview>} */
 export const previewDocuments = (name) => ({...post(['documents', name, 'preview'], words('documents preview', [name]), {}), rows: true});
 
-/** @type {(name: string, stream: string, tree: Api.Tree) => Api.Action<Api.Documents>} */
+/** @type {(name: string, stream: string, tree: Api.Tree) => Api.Action<Api.Created<Api.Documents>>} */
 export const createDocuments = (name, stream, tree) =>
-    post(['documents'], words('documents add', [name], {stream, ...tree}), {name, stream, ...tree});
+    create(['documents'], words('documents add', [name], {stream, ...tree}), {name, stream, ...tree});
 
 /** An empty option clears its list. @type {(name: string, tree: Api.Tree) => Api.Action<Api.Documents>} */
 export const updateDocuments = (name, tree) => request('PATCH', ['documents', name], [...words('documents update', [name], {...tree}),
@@ -350,9 +356,9 @@ const timerOptions = (stream, {time_zone: zone, max_overdue: limit, late_rows: l
 export const checkTimer = (stream, rule) =>
     post(['timers', 'check'], words('timers check', [], timerOptions(stream, rule)), {stream, ...rule});
 
-/** @type {(name: string, stream: string, rule: Api.TimerRule) => Api.Action<Api.Timer>} */
+/** @type {(name: string, stream: string, rule: Api.TimerRule) => Api.Action<Api.Created<Api.Timer>>} */
 export const createTimer = (name, stream, rule) =>
-    post(['timers'], words('timers add', [name], timerOptions(stream, rule)), {name, stream, ...rule});
+    create(['timers'], words('timers add', [name], timerOptions(stream, rule)), {name, stream, ...rule});
 
 /** @type {(name: string, verb: 'pause' | 'resume' | 'fire' | 'dismiss') => Api.Action<Api.Timer>} */
 export const controlTimer = (name, verb) => post(['timers', name, verb], words(`timers ${verb}`, [name]));

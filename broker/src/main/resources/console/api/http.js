@@ -68,7 +68,8 @@ export function send(request, {signal, token, timeoutMillis = 'method' in reques
     const signals = [signal ?? [], timeoutMillis ? AbortSignal.timeout(timeoutMillis) : []].flat();
     return exchange(request, async (response) => {
         const text = await response.text();
-        return text === '' ? {} : request.rows ? parse(text) : JSON.parse(text);
+        const result = text === '' ? {} : request.rows ? parse(text) : JSON.parse(text);
+        return 'creates' in request ? {...result, existed: response.status === 200} : result;
     }, {signal: AbortSignal.any(signals), token});
 }
 

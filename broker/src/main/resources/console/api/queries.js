@@ -101,6 +101,10 @@ export const sink = (name) => get(['sinks', name]);
 
 /** @type {(name: string) => Api.Query<Api.ArchiveTables>} */
 export const archiveTables = (name) => get(['sinks', name, 'tables']);
+
+/** @type {() => Api.Query<{fills: Api.Fill[]}>} */
+export const fills = () => get(['fills']);
+
 /** @type {(name: string) => Api.Query<Api.SinkVerification>} */
 export const sinkVerification = (name) => get(['sinks', name, 'verification']);
 

@@ -8,8 +8,10 @@ declare namespace Api {
     /** A request with the words of the command that does the same. `shown` is the body without its secrets. */
     interface Action<T> {
         method: string; path: string; headers?: Record<string, string>; body?: object; shown?: object; rows?: boolean;
-        program?: string; command: string[]; response?: T;
+        program?: string; command: string[]; creates?: boolean; response?: T;
     }
+    /** The response to an action that `creates`. A repeated creation succeeds too, and only its status tells the two apart. */
+    type Created<T> = T & {existed?: boolean};
 
     type Schemas = import('../../../../../target/openapi.js').components['schemas'];
     /** Where a schema admits any value, the console's parser gives a `Json`. */
@@ -77,6 +79,8 @@ declare namespace Api {
     type Start = Extract<Schema<'Start'>, string> | Position;
     type Settings = Form<'GroupChange'>;
     type Group = Edited<'DescribedGroup', 'mode' | 'retention' | 'filter'>;
+    /** A group, a webhook or a sink after a pause or a resumption. */
+    type Controlled = {name: string; state?: string; reason?: string | null; failing_since?: string | null};
     type Seek = Schema<'Sought'>;
     type Replay = Schema<'Replay'>;
     type ChangedRows = NonNullable<Schema<'NewReplay'>['changed_rows']>;
@@ -100,5 +104,6 @@ declare namespace Api {
     type SinkSettings = Record<string, SinkValue>;
     type Sink = Schema<'Sink'>;
     type ArchiveTables = Schema<'ArchiveTables'>;
+    type Fill = Schema<'StreamFill'>;
     type SinkVerification = Schema<'SinkVerification'>;
 }

@@ -3,6 +3,7 @@ import {useStore} from '../api/hooks.js';
 import {me} from '../api/session.js';
 import {bytes, count, offset, seconds, UNKNOWN} from '../logic/format.js';
 import {agreement, leaderOf, nodeStatus, nodesSentence} from '../logic/health.js';
+import * as outcomes from '../logic/outcomes.js';
 import {refusal} from '../logic/scopes.js';
 import {Alerts} from '../overview/alerts.js';
 import {watched} from '../shell/watch.js';
@@ -20,7 +21,7 @@ const transferButton = ({id, role, in_step: inStep}) => role === 'follower' && c
     question: `Transfer the leadership to ${id}?`,
     consequence: 'Requests wait for a moment, and the new leader connects to the databases. No event is lost.',
     action: actions.transferLeadership(id),
-    done: ({state}) => (state === 'done' ? `${id} has taken over.` : `${id} is taking over.`),
+    done: (result) => outcomes.leadershipMoved(id, result),
 });
 
 /** @param {Api.Node} node */
@@ -64,7 +65,7 @@ function factsCard(cluster) {
     const canFinish = cluster.nodes.every((node) => (node.feature_level ?? 0) > cluster.feature_level);
     const finish = canFinish && confirmButton({label: 'Finish the upgrade', small: true}, {
         question: 'Finish the upgrade?', consequence: 'The new features become available, and no node can go back to the older version.',
-        action: actions.finalizeUpgrade(), done: () => 'The upgrade is finished.',
+        action: actions.finalizeUpgrade(), done: ({feature_level: level}) => `The cluster has the feature level ${level}.`,
     });
     return card({title: 'Details', actions: finish}, facts([
         ['Cluster id', mono(cluster.cluster_id)],

@@ -7,6 +7,7 @@ import {href} from '../logic/address.js';
 import {can, destinationStatus, groupStatus, groupText, isDestination, sectionOf, showsDeadLetters, waiting} from '../logic/consumers.js';
 import {count, counted} from '../logic/format.js';
 import {topicOf} from '../logic/manual.js';
+import * as outcomes from '../logic/outcomes.js';
 import {allows} from '../logic/scopes.js';
 import {go} from '../shell/router.js';
 import {watched} from '../shell/watch.js';
@@ -16,12 +17,13 @@ import {component, h} from '../ui/h.js';
 import {loaded, PageHead, tabs} from '../ui/layout.js';
 import {rangeSwitch} from '../ui/range.js';
 import {badge, isolated} from '../ui/text.js';
-import {ArchiveTables} from '../destinations/archive.js';
+import {Archive} from '../destinations/archive.js';
 import {Attempts} from '../destinations/attempts.js';
 import {DeadLetters} from './dead-letters.js';
 import {Seek, Settings} from './dialogs.js';
 import {Messages} from './messages.js';
 import {NewReplay, Replays} from './replays.js';
+import {resumeButton} from './resume.js';
 import {sinkCard} from '../destinations/sink.js';
 import {Charts, groupFigures, settingsCard} from './summary.js';
 import {Trouble, useDestination} from './trouble.js';
@@ -40,10 +42,8 @@ function buttons(group, destination) {
     return [
         button({label: 'Try it', href: href(['try', name])}),
         group.state === 'paused' || destination?.state === 'disabled'
-            ? actionButton({label: 'Resume', icon: 'play', look: 'primary'}, actions.controlGroup(group, 'resume'),
-                () => `${name} runs again.`)
-            : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'),
-                () => `${name} is paused. Its events wait.`),
+            ? resumeButton({label: 'Resume', icon: 'play', look: 'primary'}, group)
+            : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'), outcomes.consumerControlled),
         can(group, 'replay') && dialogButton({label: 'Replay', icon: 'history'}, `Replay into ${name}`, NewReplay({group})),
         can(group, 'seek') && dialogButton({label: 'Seek', icon: 'arrow'}, `Seek ${name}`, Seek({group})),
         confirmButton({label: 'Delete', look: 'danger'}, {
@@ -77,7 +77,7 @@ function body(route, group, destination) {
             !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),
         view ? view() : [
             destination && 'type' in destination && (destination.type === 'archive'
-                ? ArchiveTables({name: destination.name})
+                ? Archive({name: destination.name})
                 : Verification({sink: destination})),
             can(group, 'replay') && Replays({group: group.name}),
             Charts({route, group}),

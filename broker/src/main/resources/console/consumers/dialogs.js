@@ -3,8 +3,9 @@ import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {useTables} from '../events/parts.js';
-import {can, seekText} from '../logic/consumers.js';
+import {can, seekEffects, seekText} from '../logic/consumers.js';
 import {offset, sentence} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {isAge, positionForms, positionOf} from '../logic/position.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {actionForm} from '../ui/action.js';
@@ -31,7 +32,7 @@ export const Seek = component(({group}) => {
     return actionForm({
         action: to && preview.data && actions.seek(group.name, to, {noEnd}), label: skips ? 'Skip the events' : 'Seek',
         look: skips ? 'danger' : 'primary',
-        done: (seek) => `${group.name} continues at offset ${offset(seek.to)}.`,
+        done: (seek) => outcomes.sought(group.name, seek),
     },
     Choice({label: 'Continue from', value: kind, onChange: (value) => set({kind: value}), options: [
         ['position', 'A position', 'An age, a time, an offset or an LSN.'],
@@ -46,7 +47,7 @@ export const Seek = component(({group}) => {
     needsClock && !clock.data && loaded(clock, () => null),
     to && loaded(preview, (seek) => notice(skips || seek.warnings ? 'warn' : 'info', h('strong', seekText(seek)),
         seek.warnings?.map((warning) => h('p', sentence(warning))),
-        h('p', 'Receipts of messages in flight become invalid. Dead letters stay.'))));
+        h('p', seekEffects(group)))));
 });
 
 /** @param {string} value @param {(value: string) => void} onInput */
@@ -130,7 +131,7 @@ export const Settings = component(({group}) => {
     };
     const {accepting, failure} = useRisks(group.stream, group.accept ?? []);
     const action = Object.keys(change).length > 0 ? accepting(actions.updateGroup(group, change)) : undefined;
-    return actionForm({action, failure, label: 'Save', done: () => `The settings of ${group.name} are saved.`},
+    return actionForm({action, failure, label: 'Save', done: ({name}) => `The settings of ${name} are saved.`},
         can(group, 'dead_letters') && fieldRow(
             can(group, 'receive') && Field({label: 'Visibility timeout', value: fields.timeout, onInput: (timeout) => set({timeout})}),
             maxDeliveriesField(fields.most, (most) => set({most}))),

@@ -9,6 +9,7 @@ import {messageStatus} from '../logic/consumers.js';
 import {nativeEvent} from '../logic/events.js';
 import {count, counted, offset, shortened} from '../logic/format.js';
 import {stringify} from '../logic/json.js';
+import * as outcomes from '../logic/outcomes.js';
 import {actionButton, confirmButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, tabs} from '../ui/layout.js';
@@ -30,8 +31,7 @@ export const lastError = ({last_error: error}) => error && h('span.error', isola
 function buttons(group, {offset: at, state, table: name}) {
     const about = `event ${offset(at)}`;
     return [
-        state === 'delayed' && actionButton({label: 'Retry now', about, small: true}, actions.retryNow(group, at),
-            ({retried}) => (retried > 0 ? `Event ${offset(at)} is delivered again.` : `Event ${offset(at)} has no failure to retry.`)),
+        state === 'delayed' && actionButton({label: 'Retry now', about, small: true}, actions.retryNow(group, at), outcomes.retried),
         confirmButton({label: 'Discard', about, small: true, look: 'danger'}, {
             question: `Discard ${about} in ${group.name}?`,
             consequence: isolated(`${group.name} never gets this event${name ? ` of ${name}` : ''} again, unless you seek back. `
@@ -65,7 +65,7 @@ function nothing({backlog}, state) {
     }
     return backlog
         ? empty('consumer', 'No message is under way', `The backlog of ${counted(backlog, 'event')} has not been delivered yet.`)
-        : empty('good', 'Everything is acknowledged', 'Messages appear here from their delivery until their acknowledgement.');
+        : empty('good', 'No message is open', 'A message is listed until it is acknowledged, is discarded or becomes a dead letter.');
 }
 
 /** @type {Component<{route: Route, group: Api.Group}>} */
@@ -79,8 +79,7 @@ export const Messages = component(({route, group}) => {
         title: word ? messageStatus(word).word : 'All', href: at({state: word}), current: word === state,
         count: number ? count(number) : '',
     })), 'segments');
-    const retry = Boolean(group.delayed) && actionButton({label: 'Retry all now', small: true}, actions.retryNow(group),
-        ({retried}) => `${counted(retried, 'message')} can be delivered again.`);
+    const retry = Boolean(group.delayed) && actionButton({label: 'Retry all now', small: true}, actions.retryNow(group), outcomes.retried);
     return card({flush: true}, h('div.list-head', states, retry), loaded(loading, ({messages, parked, next}) => {
         const listed = messages ?? parked ?? [];
         return [

@@ -2,6 +2,7 @@
 import * as actions from '../api/actions.js';
 import {send} from '../api/http.js';
 import {counted, offset} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {actionButton, confirmButton} from '../ui/action.js';
 
 /**
@@ -15,7 +16,7 @@ async function redriveRest(group, numbers, first) {
         sum += page.redriven;
         next = page.next;
     }
-    return `${counted(sum, 'dead letter')} went back to ${group}.`;
+    return outcomes.redriven(group, sum, numbers?.length);
 }
 
 /** @param {string} group @param {string[] | undefined} numbers @param {{dropped: number, next: string | null}} first */
@@ -26,7 +27,7 @@ async function deleteRest(group, numbers, first) {
         sum += page.dropped;
         next = page.next;
     }
-    return `${counted(sum, 'dead letter')} of ${group} ${sum === 1 ? 'is' : 'are'} deleted.`;
+    return outcomes.dropped(group, sum, numbers?.length);
 }
 
 /** @param {Api.Group} group @param {string[]} [numbers] at least one; without them the buttons are for all @param {() => void} [next] */
@@ -52,11 +53,11 @@ export function buttonsForOne(group, {dead_letter: number, offset: at}) {
     const about = `event ${offset(at)}`;
     return [
         actionButton({label: 'Redrive', about, small: true}, actions.redrive(group, [number]),
-            ({redriven}) => `Event ${offset(at)} ${redriven > 0 ? `went back to ${group}` : 'is no dead letter any more'}.`),
+            ({redriven}) => outcomes.redriven(group, redriven, 1)),
         confirmButton({label: 'Delete', about, small: true, look: 'danger'}, {
             question: `Delete the dead letter of ${about} in ${group}?`,
             consequence: 'It is deleted with its payload and error, and cannot be redriven. This cannot be undone.',
-            action: actions.deleteDeadLetters(group, [number]), done: () => `The dead letter of ${about} is deleted.`,
+            action: actions.deleteDeadLetters(group, [number]), done: ({dropped}) => outcomes.dropped(group, dropped, 1),
         }),
     ];
 }

@@ -7,6 +7,7 @@ import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
 import {sectionOf} from '../logic/consumers.js';
 import {count, counted, offset, sentence} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {isAge, positionForms, positionOf} from '../logic/position.js';
 import {go} from '../shell/router.js';
 import {actionForm, confirmButton} from '../ui/action.js';
@@ -67,7 +68,7 @@ export const NewReplay = component(({group}) => {
             ? actions.replay(group.name, {at: offset(plan.start)}, {at: offset(plan.until)}, {changedRows})
             : undefined,
         label: 'Replay', next: () => go(href([sectionOf(group), group.name])),
-        done: () => `The replay into ${group.name} has begun.`,
+        done: (replay) => outcomes.replayState(group.name, replay),
     },
     fieldRow(
         Field({label: 'From', value: typed.from, onInput: (from) => set({from}), code: true}),
@@ -104,7 +105,7 @@ const isActive = ({state}) => state === 'filling' || state === 'running';
 const cancelButton = (group, {id = 0}) => confirmButton({label: 'Cancel the replay', small: true, look: 'danger'}, {
     question: `Cancel the replay into ${group}?`,
     consequence: 'The rest of the range is not sent. A consumer that keeps rows can be left with old states of them.',
-    action: actions.cancelReplay(group, id), done: ({state}) => `The replay ${state === 'cancelled' ? 'is cancelled' : 'had ended'}.`,
+    action: actions.cancelReplay(group, id), done: (replay) => outcomes.replayState(group, replay),
 });
 
 /** Shows nothing for a group that has had no replay. @type {Component<{group: string}>} */

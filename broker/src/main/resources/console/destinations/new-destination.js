@@ -8,6 +8,7 @@ import {WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
 import {can} from '../logic/consumers.js';
 import {endpointFieldsOf, endpointOf} from '../logic/endpoint.js';
+import * as outcomes from '../logic/outcomes.js';
 import {applies, purposeOf, PURPOSES, typesOf} from '../logic/purposes.js';
 import {changesOf, titleOf} from '../logic/sinks.js';
 import {amend, go} from '../shell/router.js';
@@ -84,8 +85,7 @@ const NewUnfiltered = component(({stream, choice, all, purpose}) => {
     const action = actions.createSink(consumerOf(stream, fields), type, changesOf(definitions, fields.sink), definitions);
     const {busy, error, run} = useRunner();
     async function create() {
-        await send(action);
-        announce(action, `${fields.name} is created.`);
+        announce(action, outcomes.created(await send(action)));
         go(href(['destinations', fields.name]));
     }
     return form(() => run(create),

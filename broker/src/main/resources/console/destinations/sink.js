@@ -5,6 +5,7 @@ import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {useRisks} from '../consumers/risks.js';
 import {duration, offset, sentence} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {changesOf, textOf, titleOf} from '../logic/sinks.js';
 import {actionForm, confirmButton, dialogButton} from '../ui/action.js';
 import {checkbox, Field, Select, TextArea} from '../ui/form.js';
@@ -79,7 +80,7 @@ export const sinkTest = (action, skipTriggers) => ConnectionTest({action, label:
 const skipTriggersOf = (name) => confirmButton({label: 'Set skip_triggers', about: `of ${name}`, small: true}, {
     question: `Let ${name} write without triggers?`,
     consequence: 'The destination then fires no triggers and checks no foreign keys for these rows, as with a subscription.',
-    action: actions.updateSink(name, {skip_triggers: true}, []), done: () => `${name} skips triggers.`,
+    action: actions.updateSink(name, {skip_triggers: true}, []), done: (sink) => outcomes.destinationSaved(sink, 'setting skip_triggers'),
 });
 
 /** @type {Component<{sink: Api.Sink}>} */
@@ -90,7 +91,7 @@ const Edit = component(({sink: {name, type, settings, stream, accept}}) => {
         const definitions = definitionsOf(all, type);
         const changes = changesOf(definitions, fields, settings);
         const action = Object.keys(changes).length > 0 ? accepting(actions.updateSink(name, changes, definitions)) : undefined;
-        return actionForm({action, failure, label: 'Save', done: () => 'The destination is saved.'},
+        return actionForm({action, failure, label: 'Save', done: (sink) => outcomes.destinationSaved(sink, 'destination')},
             sinkFields(definitions, fields, setFields, settings));
     });
 });
@@ -99,14 +100,15 @@ const Edit = component(({sink: {name, type, settings, stream, accept}}) => {
 export const acceptDifferences = (name) => confirmButton({label: 'Accept as it is', about: `at ${name}`, small: true}, {
     question: `Accept that the destination of ${name} differs from its source?`,
     consequence: 'This ends the alert and repairs nothing.',
-    action: actions.acceptSinkGap(name), done: () => `The differences of ${name} are accepted.`,
+    action: actions.acceptSinkGap(name), done: (sink) => `The destination of ${sink.name} is accepted as it is.`,
 });
 
 /** @param {string} name @param {string} at the offset @param {'event' | 'transaction'} what */
 const skip = (name, at, what) => confirmButton({label: `Skip the ${what}`, about: `of ${name}`, small: true}, {
     question: `Skip the ${what} at offset ${offset(at)}?`,
     consequence: 'The destination does not get it. If you remove the cause there instead, the sink goes on by itself.',
-    action: actions.skipSinkEvent(name, at, what === 'transaction'), done: () => `The ${what} is skipped.`,
+    action: actions.skipSinkEvent(name, at, what === 'transaction'),
+    done: ({skipped}) => `The ${what} at offset ${offset(skipped.offset)} is skipped.`,
 });
 
 /** @param {Api.Sink} sink */

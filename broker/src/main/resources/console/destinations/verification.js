@@ -3,6 +3,7 @@ import * as actions from '../api/actions.js';
 import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {count, counted, sentence} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {actionButton, confirmButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, facts, meter, notice} from '../ui/layout.js';
@@ -28,20 +29,19 @@ const found = ({missing, different, surplus}) => `${count(missing)} missing, ${c
 
 /** @param {string} name @param {string} about */
 export const verifyButton = (name, about) =>
-    actionButton({label: 'Verify', about, small: true}, actions.verifySink(name, false), () => 'The verification has begun.');
+    actionButton({label: 'Verify', about, small: true}, actions.verifySink(name, false), outcomes.verificationState);
 
 /** @param {string} name @param {string} about */
 export const repairButton = (name, about) => confirmButton({label: 'Repair', about, small: true}, {
     question: `Make the copy of ${name} equal to its source?`,
     consequence: 'This writes the rows that are missing or different. It deletes the rows that the source does not have, '
         + 'unless another sink may have written them.',
-    action: actions.verifySink(name, true), done: () => 'The repair has begun.',
+    action: actions.verifySink(name, true), done: outcomes.verificationState,
 });
 
 /** @param {string} name @param {Api.SinkVerification} verification */
 const buttons = (name, {running}) => (running
-    ? actionButton({label: 'Stop', about: 'the verification', small: true}, actions.cancelVerification(name),
-        () => 'The verification is canceled.')
+    ? actionButton({label: 'Stop', about: 'the verification', small: true}, actions.cancelVerification(name), outcomes.verificationState)
     : [verifyButton(name, 'the copy'), repairButton(name, 'the copy')]);
 
 /** @param {{rows: number, estimated_rows: number, activity?: string}} run @param {string} [more] */

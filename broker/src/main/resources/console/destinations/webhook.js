@@ -6,6 +6,7 @@ import * as queries from '../api/queries.js';
 import {useRisks} from '../consumers/risks.js';
 import {endpointFieldsOf, endpointOf, settingsOf} from '../logic/endpoint.js';
 import {counted, duration, sentence, shortened} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {actionForm, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
@@ -65,7 +66,7 @@ const Edit = component(({webhook}) => {
         const definitions = definitionsOf(all, 'webhook');
         const changes = endpointOf(definitions, fields, webhook);
         const action = Object.keys(changes).length > 0 ? accepting(actions.updateWebhook(webhook.name, changes, definitions)) : undefined;
-        return actionForm({action, failure, label: 'Save', done: () => 'The endpoint is saved.'},
+        return actionForm({action, failure, label: 'Save', done: (saved) => outcomes.destinationSaved(saved, 'endpoint')},
             endpointFields(definitions, fields, set, webhook));
     });
 });
@@ -80,7 +81,7 @@ export const signingSecret = (secret) => [
 const Rotate = component(({name}) => {
     const [overlap, setOverlap] = useState('24h');
     return actionForm({
-        action: actions.rotateSecret(name, overlap), label: 'Rotate the secret', done: () => `${name} has a new secret.`,
+        action: actions.rotateSecret(name, overlap), label: 'Rotate the secret', done: (webhook) => `${webhook.name} has a new secret.`,
         next: ({secret = ''}) => openDialog(`The new secret of ${name}`, signingSecret(secret),
             h('footer.actions', button({label: 'Done', look: 'primary', onClick: closeDialog}))),
     }, Field({label: 'Overlap', value: overlap, onInput: setOverlap, required: true,

@@ -6,6 +6,7 @@ import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
 import {documentsStatus} from '../logic/documents.js';
 import {rate, seconds, sentence} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {allows} from '../logic/scopes.js';
 import {Alerts} from '../overview/alerts.js';
 import {go} from '../shell/router.js';
@@ -25,7 +26,7 @@ const buttons = ({name, stream, table: derived}) => [
     adminButton({label: 'Edit', href: href(['new-documents'], {stream, edit: name})}),
     confirmButton({label: 'Rebuild'}, {
         question: `Build ${name} again?`, consequence: 'Penstock reads all tables again, and each reader gets every document.',
-        action: actions.rebuildDocuments(name), done: () => `${name} is being built.`,
+        action: actions.rebuildDocuments(name), done: (result) => outcomes.documentsState(result, `${name} starts over.`),
     }),
     confirmButton({label: 'Delete', look: 'danger'}, {
         question: `Delete ${name}?`, consequence: 'Its readers get no more documents. The stored ones stay in the stream.',

@@ -7,6 +7,7 @@ import * as queries from '../api/queries.js';
 import {WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
 import {below, treeOf, withoutTable, withTable} from '../logic/documents.js';
+import * as outcomes from '../logic/outcomes.js';
 import {go} from '../shell/router.js';
 import {adminButton, announce} from '../ui/action.js';
 import {equivalent} from '../ui/code.js';
@@ -74,8 +75,8 @@ const Editor = component(({stream, choice, edited, stored = []}) => {
     const action = edited ? actions.updateDocuments(edited, tree) : actions.createDocuments(name || 'NAME', stream, tree);
     const {busy, error, run} = useRunner();
     async function save() {
-        await send(action);
-        announce(action, `${name} is saved.`);
+        const saved = /** @type {Api.Created<Api.Documents>} */ (await send(action));
+        announce(action, saved.existed ? outcomes.created(saved) : outcomes.documentsState(saved, `${saved.name} is saved.`));
         go(href(['documents', name]));
     }
     return form(() => run(save), h('div.with-aside',

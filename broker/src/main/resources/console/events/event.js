@@ -1,8 +1,10 @@
 // One event: its row, what became of it, and its transaction.
-import {useQuery} from '../api/hooks.js';
+import {useState} from 'preact/hooks';
+import {useQuery, useTask} from '../api/hooks.js';
+import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
-import {differencesOf, keyText, tableOf} from '../logic/events.js';
+import {comparison, differencesOf, keyText, tableOf, withPage} from '../logic/events.js';
 import {counted, offset, shortened} from '../logic/format.js';
 import {stringify} from '../logic/json.js';
 import {button} from '../ui/button.js';
@@ -14,22 +16,44 @@ import {isolated, mono, Time} from '../ui/text.js';
 import {actionTag, contextOf, cutNotice, Download, eventTable, hasContext, record} from './parts.js';
 import {Trace} from './trace.js';
 
-/** Postgres sends the old values only with REPLICA IDENTITY FULL. The row's history can have them anyway. @param {Api.Event} event */
-function useDifferences(event) {
+/** A page that was only opened must not search a long stream to its beginning. */
+const MAX_HISTORY_PAGES = 8;
+
+/** @param {Api.Event} event @param {AbortSignal} signal */
+async function versionOf(event, signal) {
     const {stream, key} = event.metadata;
-    const own = differencesOf(event);
-    const {data} = useQuery(event.action === 'update' && own.length === 0 && key !== null
-        && queries.history(stream, tableOf(event), stringify(key)));
-    return data?.versions.find((version) => version.event.offset === event.offset)?.differences ?? own;
+    /** @type {Api.Version[]} */
+    let versions = [];
+    let cursor = /** @type {string | null | undefined} */ (undefined);
+    const found = () => versions.find((version) => version.event.offset === event.offset);
+    for (let pages = 0; pages < MAX_HISTORY_PAGES && cursor !== null && (found()?.compared_with ?? 'nothing') === 'nothing'; pages++) {
+        const page = await send(queries.history(stream, tableOf(event), stringify(key), cursor), {signal});
+        versions = withPage(versions, page);
+        cursor = page.next;
+    }
+    return found();
+}
+
+/** Postgres sends the old values only with REPLICA IDENTITY FULL. The row's history can have them anyway. @param {Api.Event} event */
+function useComparison(event) {
+    const [known, setKnown] = useState(/** @type {{id: string, version: Api.Version | undefined} | undefined} */ (undefined));
+    const isSearched = event.action === 'update' && event.metadata.key !== null;
+    useTask(async (signal) => {
+        const version = isSearched ? await versionOf(event, signal).catch(() => undefined) : undefined;
+        if (!signal.aborted) {
+            setKnown({id: event.id, version});
+        }
+    }, [event.id]);
+    return known?.id === event.id ? comparison(event, known.version) : {differences: differencesOf(event), text: 'Comparing…'};
 }
 
 /** @type {Component<{event: Api.Event}>} */
 const Row = component(({event}) => {
     const {stream} = event.metadata;
-    const differences = useDifferences(event);
+    const {differences, text} = useComparison(event);
     const save = Download({whole: queries.event(stream, event.offset), name: `${stream}-${offset(event.offset)}.json`});
     const lead = /** @type {Record<string, string>} */ ({
-        update: differences.length > 0 ? `${counted(differences.length, 'column')} changed.` : 'The event has no old values.',
+        update: text,
         delete: 'A delete has the columns of the replica identity.',
         truncate: 'All rows of the table were deleted.',
         read: 'A backfill has read this row.',

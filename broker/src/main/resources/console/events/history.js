@@ -47,6 +47,7 @@ function contents({event, differences = [], compared_with: basis, previous_key: 
     return [
         previous && h('p.hint', 'Before this update its key was ', isolated(keyText(previous)), '.'),
         event.action === 'update' && !isCompared && h('p.hint', 'No earlier version was found, so these are all its values.'),
+        isCompared && basis === 'nothing' && h('p.hint', 'No earlier version was found, so other columns may have changed too.'),
         isCompared && lines.length === 0 && h('p.hint', 'No value changed.'),
         lines.length > 0 && h('dl.record',
             lines.slice(0, COLUMNS).map(({column, shown}) => h('div', h('dt', isolated(column)), h('dd', shown)))),

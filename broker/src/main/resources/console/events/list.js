@@ -1,14 +1,16 @@
 // The events of a stream: the newest ones live, and older ones by offset, time or LSN.
 import {useLayoutEffect, useMemo, useRef} from 'preact/hooks';
-import {useForm, useQuery} from '../api/hooks.js';
+import {useForm, useQuery, useStore} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
 import {ACTIONS} from '../logic/events.js';
 import {count, counted} from '../logic/format.js';
+import {notLive} from '../logic/health.js';
 import {wantsMore} from '../logic/listing.js';
 import {isAge, positionForms, positionOf} from '../logic/position.js';
 import {commandLine, words} from '../logic/shell.js';
 import {amend, go} from '../shell/router.js';
+import {watched} from '../shell/watch.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
 import {Field, fieldRow, form, Select} from '../ui/form.js';
@@ -16,6 +18,7 @@ import {component, h} from '../ui/h.js';
 import {card, disclosure, empty, loaded, notice, PageHead, problem, searching} from '../ui/layout.js';
 import {preferences} from '../ui/preferences.js';
 import {pager} from '../ui/table.js';
+import {mark} from '../ui/text.js';
 import {useListing} from './listing.js';
 import {eventTable, useTableNames, WithStream} from './parts.js';
 
@@ -81,9 +84,13 @@ const Filters = component(({route, stream, choice}) => {
 const same = (word) => [word, word];
 
 /** @param {Search} search @param {import('./listing.js').Listing} listing */
-function nothing({filter, live}, {earliest, end}) {
+function nothing({stream, filter, live}, {earliest, end}) {
+    // Only a stream that is filled from an archive has a dot in its name, and it can begin at any offset.
+    if (earliest === end && end > 0 && !stream.includes('.')) {
+        return empty('events', 'No event is stored any more', `Retention has deleted all events before offset ${count(end)}.`);
+    }
     if (earliest === end) {
-        return empty('events', 'No row has changed yet', 'Insert, update or delete a row of a published table, and it appears here.');
+        return empty('events', 'No event has arrived yet', 'While the source streams, each change of a published table appears here.');
     }
     return Object.values(filter).some(Boolean)
         ? empty('events', 'No event matches', live ? 'No stored event matches. New ones that do appear here.' : 'Try another start.')
@@ -102,10 +109,12 @@ const Events = component(({route, stream}) => {
     const state = useListing(search, () => Boolean(box.current?.querySelector('tbody:is(:hover, :focus-within)')));
     const at = (/** @type {QueryValues} */ place) => href(['events'], {...route.query, from: '', since: '', until: '', ...place});
     const top = state.data && state.data.to > 0 ? state.data.to - 1 : 0;
+    const {cluster, lostAt} = useStore(watched);
+    const halted = notLive(stream, cluster, Boolean(lostAt ?? state.error));
     const head = h('div.list-head', search.live
-        ? [h('span.live', h('span.running', 'Live'), h('span.held', 'Held while you point at the list')),
+        ? [halted ? mark(halted) : h('span.live', h('span.running', 'Live'), h('span.held', 'Held while you point at the list')),
             button({label: 'Pause', icon: 'pause', small: true, href: at({until: top})})]
-        : [h('span.muted', 'Paused'), button({label: 'Follow the newest', icon: 'play', small: true, href: at({})})]);
+        : [h('span.muted', 'The list is paused'), button({label: 'Follow the newest', icon: 'play', small: true, href: at({})})]);
     return h('div.stack', {ref: box}, card({flush: true}, head, loaded(state, (listing) => {
         const {events, from, to, earliest, end} = listing;
         const isSearching = wantsMore(listing, search.keep) && !state.error;

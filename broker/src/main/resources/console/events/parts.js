@@ -40,12 +40,17 @@ export const change = (difference, most) => [
     h('ins', unseen(' to '), value(difference.new, most)),
 ];
 
-/** One line: the difference of an update, else the first values. @param {Api.Event} event */
+/**
+ * One line: the difference of an update, else the first values. Beside a changed key, others may have changed unseen.
+ * @param {Api.Event} event
+ */
 export function gist(event) {
     const differences = differencesOf(event);
-    const pairs = differences.length > 0
-        ? differences.slice(0, COLUMNS_IN_A_LINE).map((difference) => ({column: difference.column, shown: change(difference, 40)}))
-        : valuesOf(event).slice(0, COLUMNS_IN_A_LINE).map(([column, json]) => ({column, shown: value(json, 40)}));
+    const values = differences.every(({column}) => Object.hasOwn(event.metadata.key ?? {}, column)) ? valuesOf(event) : [];
+    const pairs = [
+        ...differences.slice(0, COLUMNS_IN_A_LINE).map((difference) => ({column: difference.column, shown: change(difference, 40)})),
+        ...values.slice(0, COLUMNS_IN_A_LINE).map(([column, json]) => ({column, shown: value(json, 40)})),
+    ].slice(0, COLUMNS_IN_A_LINE);
     return h('span.gist',
         event.cut && h('span.chip', bytes(event.cut.bytes)),
         event.filter_error && h('span.chip', {title: event.filter_error}, 'The filter failed'),

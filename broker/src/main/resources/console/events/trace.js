@@ -43,6 +43,9 @@ const fateList = (stream, fates) => h('ul.fates', fates.map((fate) => h('li', {k
         badge(fateStatus(fate))),
     explanation(stream, fate))));
 
+/** A count includes the groups that may have discarded the event. @param {string} state */
+const stateWord = (state) => (state === 'settled' ? 'Finished' : messageStatus(state).word);
+
 /** @param {Api.Trace | undefined} trace */
 const groupsIn = (trace) => Object.values(trace?.counts ?? {}).reduce((sum, number) => sum + number, 0);
 
@@ -61,7 +64,7 @@ export const Trace = component(({stream, event}) => {
                 Select({label: 'State', value: state, onChange: (word) => set({state: word, after: ''}), options: [
                     ['', `All ${counted(all, 'group')}`],
                     ...counts.map(([word, number]) =>
-                        /** @type {[string, string]} */ ([word, `${messageStatus(word).word}: ${count(number)}`])),
+                        /** @type {[string, string]} */ ([word, `${stateWord(word)}: ${count(number)}`])),
                 ]})),
             all > MANY && h('p.hint', 'With this many groups the list is read once a minute. Search for one to follow it closely.'),
             data.groups.length > 0 ? fateList(stream, data.groups) : hasFields

@@ -1,5 +1,5 @@
 // The states of consumer groups and their messages, in words.
-import {counted, listed, shortened} from './format.js';
+import {count, counted, listed, offset, shortened} from './format.js';
 
 /** A consumer that has not asked for this long counts as absent. The longest wait of a receive is a minute. */
 const ABSENT_MILLIS = 90_000;
@@ -135,13 +135,28 @@ export const fateStatus = ({state, doubt}) =>
     (doubt ? {tone: 'idle', word: state === 'settled' ? 'Finished' : 'Not known', meaning: doubt} : messageStatus(state));
 
 /** What a seek would do. @param {Api.Seek} seek */
-export function seekText({events, matching}) {
+export function seekText({events, matching, until}) {
     if (!matching) {
         return `The group will read ${counted(events, 'event')}, before its filter.`;
     }
     const about = matching.exact ? '' : 'About ';
-    if (matching.skipped > 0) {
-        return `${about}${counted(matching.skipped, 'event')} will be skipped, and never delivered.`;
+    const {events: coming, again, skipped} = matching;
+    const end = until ? ` The group ends before offset ${offset(until)}, and gets no event from there on.` : '';
+    if (skipped > 0) {
+        const rest = coming > 0 ? ` ${about}${counted(coming, 'event')} will still come.` : '';
+        return `${about}${counted(skipped, 'event')} will be skipped, and never delivered.${rest}${end}`;
     }
-    return `${about}${counted(matching.again, 'event')} will be delivered again.`;
+    if (coming === 0 && matching.exact) {
+        return `No stored event will be delivered.${end}`;
+    }
+    const repeated = again === 0 ? '' : again === coming ? ' again' : `, ${count(again)} of them again`;
+    return `${about}${counted(coming, 'event')} will be delivered${repeated}.${end}`;
 }
+
+/** What every seek does besides. @param {Api.Group} group */
+export const seekEffects = (group) => [
+    'Unacknowledged messages before the new position are dropped, and all receipts become invalid.',
+    can(group, 'replay') && 'A running replay is cancelled.',
+    showsDeadLetters(group) && 'A dead letter whose event comes again is deleted when that message is acknowledged, is discarded or '
+        + 'becomes a new dead letter. The others stay.',
+].filter(Boolean).join(' ');

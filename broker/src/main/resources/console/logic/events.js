@@ -1,4 +1,5 @@
 // What an event says, for display.
+import {counted} from './format.js';
 import {stringify} from './json.js';
 
 /** What can happen to the rows of a table. */
@@ -22,6 +23,26 @@ export function keyText(key) {
 /** The changed columns of an update, as far as the event has their old values. @param {Api.Event} event @returns {Api.Difference[]} */
 export const differencesOf = (event) =>
     Object.entries(event.changes).map(([column, old]) => ({column, old, new: event.record?.[column] ?? null}));
+
+/**
+ * What is known of an update. Its own old values can be those of the key alone, and one that changes nothing has none.
+ * @param {Api.Event} event @param {Pick<Api.Version, 'differences' | 'compared_with'>} [version] the event in the history of its row
+ */
+export function comparison(event, version) {
+    const own = differencesOf(event);
+    /** @type {Api.Difference[]} */
+    const omitted = event.metadata.changes_omitted?.map((column) => ({column, new: event.record?.[column] ?? null})) ?? [];
+    // The event of a page is cut later than that of the history, so its values win.
+    const differences = [...new Map([...version?.differences ?? [], ...omitted, ...own].map((one) => [one.column, one])).values()];
+    const isWhole = (version?.compared_with ?? 'nothing') !== 'nothing' || (event.metadata.key === null && own.length > 0);
+    const changed = `${counted(differences.length, 'column')} changed.`;
+    if (isWhole) {
+        return {differences, text: differences.length > 0 ? changed : 'No value changed.'};
+    }
+    return {differences, text: differences.length > 0
+        ? `At least ${changed} No earlier version was found to compare the others with.`
+        : 'It is not known whether a value changed, because the event names none and no earlier version was found.'};
+}
 
 /** The columns that say most about a row in one line: those beside the key that have a value. @param {Api.Event} event */
 export const valuesOf = (event) =>

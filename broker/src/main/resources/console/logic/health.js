@@ -26,6 +26,26 @@ export function sourceStatus({code, phase}) {
     return {tone: phase === 'intent' ? 'info' : 'warn', word: code.charAt(0).toUpperCase() + code.slice(1).replaceAll('_', ' ')};
 }
 
+/**
+ * Why a list that follows a stream is not live, if it is not. A key without the scope monitor cannot know.
+ * @param {string} stream @param {Api.Cluster | undefined} cluster @param {boolean} isLost whether its requests fail
+ * @returns {Status | undefined}
+ */
+export function notLive(stream, cluster, isLost) {
+    const source = cluster?.sources.find(({name}) => name === stream);
+    if (isLost) {
+        return {tone: 'warn', word: 'Interrupted'};
+    }
+    if (!source) {
+        return {tone: 'idle', word: cluster ? 'Following a stream without a source' : 'Following the stream'};
+    }
+    const {tone, word} = sourceStatus(source);
+    if (source.code === 'paused') {
+        return {tone, word: 'The source is paused'};
+    }
+    return source.code === 'ok' ? undefined : {tone, word: `Source: ${word}`};
+}
+
 /** One sentence on the cluster, and one that adds to it. @param {Api.Cluster} cluster @param {Api.Alert[] | undefined} alerts */
 export function health(cluster, alerts) {
     const all = cluster.nodes.length;

@@ -3,11 +3,13 @@ import * as actions from '../api/actions.js';
 import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {buttonsForMany} from '../consumers/redrive.js';
+import {resumeButton} from '../consumers/resume.js';
 import {acceptDifferences, editSink, skipButtons} from '../destinations/sink.js';
 import {repairButton, verifyButton} from '../destinations/verification.js';
 import {href} from '../logic/address.js';
+import * as outcomes from '../logic/outcomes.js';
 import {Publish} from '../sources/tables.js';
-import {actionButton, adminButton, confirmButton, dialogButton} from '../ui/action.js';
+import {adminButton, confirmButton, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {component, h} from '../ui/h.js';
 
@@ -20,7 +22,7 @@ const Loss = component(({name}) => confirmButton({label: 'Accept the loss', abou
     question: `Accept that ${name} has lost messages?`,
     consequence: 'This ends the alert until the group loses another message. The lost ones do not come back, '
         + 'but a backfill brings the current rows.',
-    action: actions.acceptLoss(name), done: () => `The loss of ${name} is accepted.`,
+    action: actions.acceptLoss(name), done: (result) => outcomes.lossAccepted(name, result),
 }));
 
 /** @type {Remedy} */
@@ -33,8 +35,7 @@ const DeadLetters = component(({name}) => {
 /** @type {Remedy} */
 const Disabled = component(({name}) => {
     const group = useQuery(queries.group(name)).data;
-    return group && actionButton({label: 'Resume', about: name, small: true}, actions.controlGroup(group, 'resume'),
-        () => `${name} runs again.`);
+    return group && resumeButton({label: 'Resume', about: name, small: true}, group);
 });
 
 /** @type {Remedy} */

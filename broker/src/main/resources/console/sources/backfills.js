@@ -3,6 +3,7 @@ import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
 import {count, counted, rate, sentence} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {actionButton, confirmButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {component, h} from '../ui/h.js';
@@ -38,11 +39,11 @@ function buttons(backfill) {
     const verb = backfill.state === 'paused' ? 'resume' : 'pause';
     return isUnfinished(backfill) && [
         actionButton({label: verb === 'pause' ? 'Pause' : 'Resume', about, small: true}, actions.controlBackfill(backfill, verb),
-            () => `The backfill is ${verb}d.`),
+            (result) => outcomes.backfillState(result, verb === 'pause' ? 'paused' : 'running')),
         confirmButton({label: 'Stop', about, small: true, look: 'danger'}, {
             question: `Stop ${about}?`,
             consequence: 'The rows that it has copied stay in the stream. A new backfill begins with the first row.',
-            action: actions.controlBackfill(backfill, 'cancel'), done: () => 'The backfill is canceled.',
+            action: actions.controlBackfill(backfill, 'cancel'), done: (result) => outcomes.backfillState(result, 'canceled'),
         }),
     ];
 }

@@ -15,7 +15,7 @@ export const Edit = component(({source}) => {
     const change = Object.fromEntries(changed.map((name) => [name, fields[name]]));
     return actionForm({
         action: changed.length > 0 ? actions.updateSource(source.name, change) : undefined, label: 'Save',
-        done: () => `The source ${source.name} is saved.`, next: ({warnings = []}) => warnings.forEach((text) => toast('info', text)),
+        done: ({name}) => `The source ${name} is saved.`, next: ({warnings = []}) => warnings.forEach((text) => toast('info', text)),
     },
     Field({label: 'Connection string', value: fields.url, onInput: (url) => set({url}), required: true, code: true,
         hint: 'It must lead to the database that has the slot. Penstock checks it before it saves anything.'}),

@@ -4,6 +4,7 @@ import * as actions from '../api/actions.js';
 import {useQuery} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {listed, sentence} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {adminButton, announce} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
@@ -24,11 +25,11 @@ export const FullIdentity = component(({source, tables, onClose}) => {
     /** @param {() => boolean} isShown */
     async function apply(isShown) {
         const action = actions.setFullIdentity(source, tables, role);
-        await send(action);
+        const result = await send(action);
         if (isShown()) {
             onClose();
         }
-        announce(action, `New changes of ${listed(tables)} have their old values.`);
+        announce(action, outcomes.oldValuesSet(tables, result));
     }
     return h('div.stack', {onKeyDown: keepForm},
         loaded(preview, ({cost, statements}) => [h('p', prose(sentence(cost))), Code({label: 'SQL', text: script(statements)})]),

@@ -2,7 +2,7 @@
 import * as actions from '../api/actions.js';
 import {useForm} from '../api/hooks.js';
 import {bytes, counted} from '../logic/format.js';
-import {deletedBy, fieldsOf, retentionOf} from '../logic/retention.js';
+import {deletedBy, fieldsOf, retentionOf, retentionText} from '../logic/retention.js';
 import {actionForm, dialogButton} from '../ui/action.js';
 import {Field, fieldRow} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
@@ -15,7 +15,7 @@ const Retention = component(({stream}) => {
     const deleted = deletedBy(retention);
     return actionForm({
         action: actions.retain(stream.name, retention), label: deleted ? 'Save and delete' : 'Save', look: deleted ? 'danger' : 'primary',
-        done: () => `The retention of ${stream.name} is saved.`,
+        done: (saved) => `The retention of ${saved.name} is saved: ${retentionText(saved.retention)}.`,
     },
     Field({label: 'Share of the disk, in percent', value: fields.share, onInput: (share) => set({share}), pattern: '[1-9]|[1-8]\\d|90',
         placeholder: 'No limit', hint: 'From 1 to 90. Above it, the oldest events that all groups have acknowledged are deleted.'}),

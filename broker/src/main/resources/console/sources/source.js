@@ -7,6 +7,7 @@ import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
 import {bytes, count, offset, rate, sentence, UNKNOWN} from '../logic/format.js';
 import {sourceStatus} from '../logic/health.js';
+import * as outcomes from '../logic/outcomes.js';
 import {retentionText} from '../logic/retention.js';
 import {refusal} from '../logic/scopes.js';
 import {Alerts} from '../overview/alerts.js';
@@ -51,9 +52,9 @@ function buttons(source) {
         button({label: 'Events', href: href(['events'], {stream: source.stream})}),
         state === 'paused'
             ? actionButton({label: 'Resume', icon: 'play', look: 'primary'}, actions.controlSource(name, 'resume'),
-                () => `${name} runs again.`)
+                (resumed) => outcomes.sourceStarted(resumed, 'resumed'))
             : confirmButton({label: 'Pause', icon: 'pause'}, {
-                question: `Pause ${name}?`, action: actions.controlSource(name, 'pause'), done: () => `${name} is paused.`,
+                question: `Pause ${name}?`, action: actions.controlSource(name, 'pause'), done: (paused) => `${paused.name} is paused.`,
                 consequence: 'No changes arrive until you resume it. Postgres keeps them as WAL meanwhile, which takes space on its disk.',
             }),
         dialogButton({label: 'Edit', about: 'the source', refusal: configured}, `Edit the source ${name}`, Edit({source})),
@@ -75,7 +76,8 @@ const Summary = component(({route, source, stream}) => {
         ])),
         card({title: 'Stream', actions: stream && retentionButton(stream)}, facts([
             ['Name', isolated(source.stream)],
-            stream && ['Offsets', stream.events > 0 ? `${offset(stream.earliest)} to ${Number(stream.latest) - 1}` : 'none yet'],
+            stream && ['Offsets', stream.events > 0 ? `${offset(stream.earliest)} to ${Number(stream.latest) - 1}`
+                : Number(stream.latest) > 0 ? `none, because retention has deleted all before ${offset(stream.latest)}` : 'none yet'],
             stream && ['Retention', retentionText(stream.retention)],
             ['Gaps so far', count(source.epoch - 1)],
         ])));

@@ -1,6 +1,7 @@
 // How a source is doing.
 import * as actions from '../api/actions.js';
 import {bytes, seconds, sentence, UNKNOWN} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {confirmButton} from '../ui/action.js';
 import {h} from '../ui/h.js';
 import {meter, notice} from '../ui/layout.js';
@@ -28,12 +29,12 @@ const waysOn = (name) => h('div.actions',
         consequence: 'The missing changes stay lost. Every group, webhook and sink gets all rows of its tables again, so that the '
             + 'last event of each is its present state. Rows that were deleted within the gap are not reported. '
             + 'If only some consumers need the rows, accept the gap instead, and start backfills for those.',
-        action: actions.resyncForAll(name), done: () => `${name} continues, and copies all rows.`,
+        action: actions.resyncForAll(name), done: (result) => outcomes.gapAccepted(name, result),
     }),
     confirmButton({label: 'Accept the gap', look: 'danger'}, {
         question: `Continue ${name} without the missing changes?`,
         consequence: 'No group ever gets the changes within the gap. Choose this only if none of them needs these.',
-        action: actions.controlSource(name, 'accept-gap'), done: () => `${name} continues after the gap.`,
+        action: actions.acceptGap(name), done: (result) => outcomes.gapAccepted(name, result),
     }));
 
 /** @param {Api.Source} source */

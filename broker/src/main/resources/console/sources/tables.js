@@ -6,6 +6,7 @@ import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
 import {compact, count, listed, sentence} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {refusal} from '../logic/scopes.js';
 import {amend} from '../shell/router.js';
 import {actionForm, dialogButton} from '../ui/action.js';
@@ -45,7 +46,8 @@ export const tableList = (tables, name, ...more) => (tables.length === 0
 /** @type {Component<{source: string, name: string}>} */
 export const Publish = component(({source, name}) => {
     const [roleFields, role] = useOtherRole();
-    return actionForm({action: actions.addTable(source, name, role), label: 'Add the table', done: () => `${name} is published.`},
+    return actionForm({action: actions.addTable(source, name, role), label: 'Add the table',
+        done: (result) => outcomes.published(name, result)},
         h('p', 'Penstock adds it to the publication, and captures its changes from then on. For its existing rows, start a backfill.'),
         roleFields);
 });
@@ -56,7 +58,7 @@ const ExcludeColumn = component(({source, name, columns}) => {
     const [roleFields, role] = useOtherRole();
     const preview = useQuery(column !== '' && actions.excludeColumn(source, name, column, undefined, true));
     const action = column === '' ? undefined : actions.excludeColumn(source, name, column, role);
-    return actionForm({action, label: 'Exclude the column', done: () => `${column} of ${name} no longer reaches Penstock.`},
+    return actionForm({action, label: 'Exclude the column', done: (result) => outcomes.excluded(name, column, result)},
         h('p', 'The column leaves the publication, so that its values never reach Penstock.'),
         Select({
             label: 'Column', value: column, onChange: setColumn,
@@ -76,7 +78,8 @@ const Backfill = component(({source, name}) => {
     const action = group === '*'
         ? {...start, command: [...start.command, '--accept', 'shared_backfill'], body: {...start.body, accept: ['shared_backfill']}}
         : start;
-    return actionForm({action, label: 'Start the backfill', done: () => 'The backfill has started.', next: () => amend({tab: 'backfills'})},
+    return actionForm({action, label: 'Start the backfill', next: () => amend({tab: 'backfills'}),
+        done: (backfill) => outcomes.backfillState(backfill, 'running')},
         h('p', 'Each existing row becomes an event with the action read, between the live changes. '
             + 'If only one group or webhook gets the rows, they come at its pace, so that new changes do not wait behind them.'),
         loaded(preview, ({recipients: {groups, webhooks}}) => {

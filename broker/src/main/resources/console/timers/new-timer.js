@@ -8,6 +8,7 @@ import {checks} from '../documents/preview.js';
 import {WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
 import {counted} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {go} from '../shell/router.js';
 import {adminButton, announce} from '../ui/action.js';
 import {equivalent} from '../ui/code.js';
@@ -49,8 +50,8 @@ const NewTimer = component(({stream, choice}) => {
     const action = accepting(actions.createTimer(name || 'NAME', stream, rule));
     const {busy, error, run} = useRunner();
     async function save() {
-        await send(action);
-        announce(action, `${name} is added.`);
+        const timer = await send(action);
+        announce(action, timer.existed ? outcomes.created(timer) : outcomes.timerState(timer, 'added'));
         go(href(['timers', name]));
     }
     return form(() => run(save), h('div.with-aside',

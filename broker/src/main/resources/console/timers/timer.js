@@ -6,6 +6,7 @@ import {me} from '../api/session.js';
 import {checks} from '../documents/preview.js';
 import {href} from '../logic/address.js';
 import {counted, seconds} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {allows} from '../logic/scopes.js';
 import {Alerts} from '../overview/alerts.js';
 import {go} from '../shell/router.js';
@@ -19,8 +20,9 @@ import {STATES} from './list.js';
 /** @param {Api.Timer} timer */
 const buttons = ({name, stream, firings, state}) => [
     adminButton({label: 'Create a group', look: 'primary', href: href(['new-consumer'], {stream, table: firings})}),
-    state === 'paused' ? actionButton({label: 'Resume'}, actions.controlTimer(name, 'resume'), () => `${name} is resumed.`)
-        : actionButton({label: 'Pause'}, actions.controlTimer(name, 'pause'), () => `${name} is paused.`),
+    state === 'paused'
+        ? actionButton({label: 'Resume'}, actions.controlTimer(name, 'resume'), (timer) => outcomes.timerState(timer, 'resumed'))
+        : actionButton({label: 'Pause'}, actions.controlTimer(name, 'pause'), (timer) => outcomes.timerState(timer, 'paused')),
     confirmButton({label: 'Delete', look: 'danger'}, {
         question: `Delete ${name}?`, consequence: 'No more rows fire. The stored firings stay in the stream.',
         action: actions.deleteTimer(name), done: () => `${name} is deleted.`, next: () => go(href(['timers'])),
@@ -45,10 +47,10 @@ const heldRows = ({name, held, held_keys: keys}) => held > 0 && card({title: `${
     keys && facts([['The first keys', keys.map((key) => h('div', mono(key)))]]),
     h('div.actions', confirmButton({label: 'Fire the rows'}, {
         question: `Fire ${counted(held, 'row')}?`, consequence: 'The readers get each held row that still matches, however old it is.',
-        action: actions.controlTimer(name, 'fire'), done: () => 'The held rows fire.',
+        action: actions.controlTimer(name, 'fire'), done: outcomes.heldRowsReleased,
     }), confirmButton({label: 'Dismiss the rows', look: 'danger'}, {
         question: `Dismiss ${counted(held, 'row')}?`, consequence: 'The held rows never fire for their present times.',
-        action: actions.controlTimer(name, 'dismiss'), done: () => 'The held rows are dismissed.',
+        action: actions.controlTimer(name, 'dismiss'), done: (timer) => `The rows that ${timer.name} still held are dismissed.`,
     })));
 
 /** @param {Api.TimerCheck['next'][number]} row */

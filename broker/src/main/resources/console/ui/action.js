@@ -14,13 +14,15 @@ import {announceFailure, useRunner} from './runner.js';
 import {toast} from './toasts.js';
 
 /** @typedef {import('./button.js').Button} Button */
+/** @typedef {import('../logic/outcomes.js').Statement} Statement */
 
 /** @param {Button} props */
 export const adminButton = (props) => button({...props, refusal: refusal(me(), ['admin']) ?? props.refusal});
 
-/** Says that an action is done, and has the page show its effect. @param {Api.Action<unknown>} action @param {string} text */
-export function announce(action, text) {
-    toast('good', text, Code({label: 'Command line', text: commandLine(action.command, action.program)}));
+/** Says what came of an action, and has the page show its effect. @param {Api.Action<unknown>} action @param {Statement} statement */
+export function announce(action, statement) {
+    const {tone, text} = typeof statement === 'string' ? {tone: /** @type {Tone} */ ('good'), text: statement} : statement;
+    toast(tone, text, Code({label: 'Command line', text: commandLine(action.command, action.program)}));
     refresh();
 }
 
@@ -36,7 +38,7 @@ const TaskButton = component(({task, ...props}) => {
  * @template T
  * @param {Button} props
  * @param {Api.Action<T>} action
- * @param {(result: T) => string} done
+ * @param {(result: T) => Statement} done
  */
 export const actionButton = (props, action, done) => TaskButton({...props, task: async () => announce(action, done(await send(action)))});
 
@@ -60,7 +62,7 @@ const TaskForm = component(({action, label, look = 'primary', task, failure = pr
  * @param {Api.Action<T> | undefined} props.action undefined while the fields are not valid
  * @param {string} props.label of the button that sends it
  * @param {Button['look']} [props.look]
- * @param {(result: T) => string | Promise<string>} props.done returns what to announce
+ * @param {(result: T) => Statement | Promise<Statement>} props.done returns what to announce
  * @param {(result: T) => void} [props.next] runs after the dialog is closed
  * @param {FailureView} [props.failure] shows a refusal
  * @param {...Child} fields
@@ -84,7 +86,7 @@ export const actionForm = ({action, label, look, done, next, failure}, ...fields
  * For an action that asks first.
  * @template T
  * @param {Button} props
- * @param {{question: string, consequence: Child, action: Api.Action<T>, done: (result: T) => string | Promise<string>,
+ * @param {{question: string, consequence: Child, action: Api.Action<T>, done: (result: T) => Statement | Promise<Statement>,
  *     next?: (result: T) => void}} confirmation
  */
 export const confirmButton = (props, {question, consequence, ...rest}) => adminButton({

@@ -5,6 +5,7 @@ import {useForm, useQuery, useSettled, useStore} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {href} from '../logic/address.js';
 import {count, counted} from '../logic/format.js';
+import * as outcomes from '../logic/outcomes.js';
 import {go} from '../shell/router.js';
 import {watched} from '../shell/watch.js';
 import {reportView} from '../sources/report.js';
@@ -102,10 +103,10 @@ const Verdict = component(({database, refused, onFixed}) => {
 /** @param {Named} source */
 async function add(source) {
     const action = actions.addSource(source);
-    const {stream, warnings = []} = await send(action);
-    announce(action, `${source.name} is connected.`);
-    warnings.forEach((warning) => toast('info', warning));
-    go(href(['new-consumer'], {stream}));
+    const added = await send(action);
+    announce(action, added.existed ? outcomes.created(added) : outcomes.sourceStarted(added, 'added'));
+    added.warnings?.forEach((warning) => toast('info', warning));
+    go(href(['new-consumer'], {stream: added.stream}));
 }
 
 /** @type {Component<{database: Named, slots: string[], onBack: () => void}>} */

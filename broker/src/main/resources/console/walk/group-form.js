@@ -6,6 +6,7 @@ import {TransformFields, TransformTrial} from '../consumers/transform.js';
 import {useTables} from '../events/parts.js';
 import {href} from '../logic/address.js';
 import {selectedTables} from '../logic/conditions.js';
+import * as outcomes from '../logic/outcomes.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {go} from '../shell/router.js';
 import {adminButton, announce} from '../ui/action.js';
@@ -89,7 +90,7 @@ export const OldValues = component(({stream, fields, set}) => {
  * The name, the filter with its trial, the cards that are its children, and the button. `more` stands below the filter.
  * Actions apply only if it `getsEvents`, and not rows.
  * @type {Component<{stream: string, choice: Child, fields: Fields, set: Setter, more?: Child, getsEvents: boolean,
- *     action: Api.Action<{secret?: string}>, label: string, refusal?: string, next?: string}>}
+ *     action: Api.Action<Api.Created<{name: string, secret?: string}>>, label: string, refusal?: string, next?: string}>}
  */
 export const GroupForm = component((props) => {
     const {stream, choice, fields, set, more, getsEvents, label, refusal, next = 'try', children} = props;
@@ -99,9 +100,9 @@ export const GroupForm = component((props) => {
     const lacking = lackingOldValues(selectedTables(published, fields.filter.tables));
     const {busy, error, run} = useRunner();
     async function create() {
-        const {secret} = await send(action);
-        issued.set({consumer: fields.name, secret});
-        announce(action, `${fields.name} is created.`);
+        const consumer = await send(action);
+        issued.set({consumer: consumer.name, secret: consumer.secret});
+        announce(action, outcomes.created(consumer));
         go(href([next, fields.name]));
     }
     return form(() => run(create), h('div.with-aside',

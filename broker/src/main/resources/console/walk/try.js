@@ -10,9 +10,10 @@ import {signingSecret} from '../destinations/webhook.js';
 import {useListing} from '../events/listing.js';
 import {eventTable} from '../events/parts.js';
 import {href} from '../logic/address.js';
-import {filterText, isDestination, messageStatus, sectionOf} from '../logic/consumers.js';
-import {counted, shortened, UNKNOWN} from '../logic/format.js';
+import {fateStatus, filterText, isDestination, sectionOf} from '../logic/consumers.js';
+import {shortened, UNKNOWN} from '../logic/format.js';
 import {topicOf} from '../logic/manual.js';
+import * as outcomes from '../logic/outcomes.js';
 import {refusal} from '../logic/scopes.js';
 import {consumerSnippets, endpointSnippets, modelOf, sendingSql} from '../logic/snippets.js';
 import {actionForm, adminButton, announce, dialogButton} from '../ui/action.js';
@@ -33,8 +34,9 @@ const NewKey = component(({id: suggested, scopes, onIssued}) => {
     const {busy, error, run} = useRunner();
     async function generate() {
         const action = actions.createKey(id, scopes);
-        onIssued((await send(action)).token);
-        announce(action, `The key ${id} is created.`);
+        const key = await send(action);
+        onIssued(key.token);
+        announce(action, `The key ${key.id} is created.`);
     }
     return form(() => run(generate),
         h('div.narrow', fieldRow(Field({label: 'Id of the key', value: id, onInput: setId, required: true}),
@@ -76,35 +78,39 @@ const endpointCode = (secret, webhook) =>
 const sending = (queue) => card({title: 'Send a message', lead: 'Run this in your database, or call SendMessage with an AWS SDK.'},
     Code({label: 'SQL', text: sendingSql(queue)}));
 
-/** @type {Component<{group: Api.Group, at: string, onSettled: () => void}>} */
-const Fate = component(({group, at, onSettled}) => {
-    const [isSettled, setSettled] = useState(false);
-    const {data} = useQuery(!isSettled && queries.trace(group.stream, at, {group: group.name}), {everyMillis: 1000});
-    const state = isSettled ? 'settled' : data?.groups[0]?.state;
-    useLayoutEffect(() => {
-        if (state === 'settled') {
-            setSettled(true);
-            onSettled();
-        }
-    }, [state]);
-    const error = data?.groups[0]?.last_error;
-    return state ? [badge(messageStatus(state)), error && h('span.error', isolated(shortened(error, 160)))] : UNKNOWN;
+const ACKNOWLEDGED = 'A change went from your database to your consumer, and was acknowledged.';
+
+/** @typedef {(proof: string) => void} OnDone gets the sentence that says what is known */
+
+/** Every finished event of a Pulse stream or of the mode rows has one of these doubts, so nothing better can be known of them. */
+const USUAL_DOUBTS = ['clients_filter', 'newer_version'];
+
+/** @type {Component<{group: Api.Group, at: string, onDone: OnDone}>} */
+const Fate = component(({group, at, onDone}) => {
+    const {data} = useQuery(queries.trace(group.stream, at, {group: group.name}),
+        {everyMillis: (trace) => (trace?.groups[0]?.state === 'settled' ? undefined : 1000)});
+    const fate = data?.groups[0];
+    const proof = fate?.state === 'settled' && (fate.doubt ? USUAL_DOUBTS.includes(fate.doubt_code ?? '') && fate.doubt : ACKNOWLEDGED);
+    useLayoutEffect(() => void (proof && onDone(proof)), [proof]);
+    return fate ? [badge(fateStatus(fate)), fate.doubt && !proof && h('span.hint', fate.doubt),
+        fate.last_error && h('span.error', isolated(shortened(fate.last_error, 160)))] : UNKNOWN;
 });
 
-/** @param {string} name @param {() => void} onDone */
+/** @param {string} name @param {OnDone} onDone */
 const consumeHere = (name, onDone) => dialogButton({label: 'Consume here', small: true}, `Consume ${name} in this page?`, actionForm({
     action: actions.receive(name), label: 'Receive and acknowledge',
     async done({messages}) {
-        if (messages.length > 0) {
-            await send(actions.acknowledge(name, messages.map(({receipt}) => receipt)));
-            onDone();
+        const {results} = messages.length > 0 ? await send(actions.acknowledge(name, messages.map(({receipt}) => receipt))) : {results: []};
+        const acknowledged = results.filter(({ok}) => ok).length;
+        if (acknowledged > 0) {
+            onDone(ACKNOWLEDGED);
         }
-        return `This page has received and acknowledged ${counted(messages.length, 'message')}.`;
+        return outcomes.consumed(messages.length, acknowledged);
     },
 }, h('p', 'This page takes up to 10 waiting messages, as your program would. Your program then does not get them, unless you seek back.')));
 
-/** @type {Component<{group: Api.Group, isDone: boolean, onDone: () => void}>} */
-const Arrivals = component(({group, isDone, onDone}) => {
+/** @type {Component<{group: Api.Group, proof: string, onDone: OnDone}>} */
+const Arrivals = component(({group, proof, onDone}) => {
     const {stream, filter} = group;
     const state = useListing({stream, filter, start: {}, keep: 'newest', live: true, once: true}, () => false);
     // A stream of Prisma Pulse moves the start of its group as it reads.
@@ -114,11 +120,11 @@ const Arrivals = component(({group, isDone, onDone}) => {
         title: 'Change a row', flush: true, lead: isolated(`${group.name} gets ${filterText(filter)}.`),
         actions: events.length > 0 && group.delivery === 'pull' && consumeHere(group.name, onDone),
     },
-    isDone && notice('good', h('strong', 'It works.'), ' A change went from your database to your consumer, and was acknowledged.'),
+    proof && notice('good', h('strong', 'It works.'), ` ${proof}`),
     loaded(state, () => (events.length === 0
         ? empty('events', 'Insert, update or delete a row in your database', 'Its event appears here at once.',
             working('Waiting for a change…'))
-        : eventTable('Newest events', events, {title: 'State', cell: (event) => Fate({group, at: event.offset, onSettled: onDone})}))));
+        : eventTable('Newest events', events, {title: 'State', cell: (event) => Fate({group, at: event.offset, onDone})}))));
 });
 
 /** @type {Page} */
@@ -129,7 +135,8 @@ export const page = component(({route}) => {
     const fresh = useStore(issued);
     const secret = fresh?.consumer === name ? fresh.secret : undefined;
     const [hasKey, setHasKey] = useState(false);
-    const [isDone, setDone] = useState(false);
+    const [proof, setProof] = useState('');
+    const isDone = proof !== '';
     const isSink = state.data?.delivery === 'sink';
     const isQueue = state.data?.queue !== undefined;
     const lead = `${isSink ? 'Change' : 'Run the code, change'} a row, and watch its event arrive.`;
@@ -145,7 +152,7 @@ export const page = component(({route}) => {
                 group.delivery === 'webhook' ? endpointCode(secret, destination)
                     : !isSink && KeyAndCode({group, onKey: () => setHasKey(true)}),
                 Trouble({group, destination}),
-                isQueue ? sending(group) : refused ? notice('info', refused) : Arrivals({group, isDone, onDone: () => setDone(true)}),
+                isQueue ? sending(group) : refused ? notice('info', refused) : Arrivals({group, proof, onDone: setProof}),
             ];
         }));
 });
