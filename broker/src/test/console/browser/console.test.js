@@ -9,6 +9,7 @@ import {cluster} from './cluster.js';
 import {consumers} from './consumers.js';
 import {documents} from './documents.js';
 import {events} from './events.js';
+import {forms} from './forms.js';
 import {api, demoInfo, DIRECTORY, PORT, startDemo, startNode, stopDemo} from './programs.js';
 import {results} from './results.js';
 import {snippets} from './snippets.js';
@@ -55,7 +56,7 @@ describe('the console', {concurrency: 2}, () => {
         // The events come late, because every later search would read the one of 16 MiB. The last suite kills nodes.
         inOneTab(async () => demo, {
             'with other keys': access, 'with groups': consumers, 'with programs to copy': snippets, 'with documents': documents,
-            'without backups': noBackups, 'with events': events, 'with a cluster that changes': cluster,
+            'with forms': forms, 'without backups': noBackups, 'with events': events, 'with a cluster that changes': cluster,
         });
     });
 

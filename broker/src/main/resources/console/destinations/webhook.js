@@ -38,9 +38,9 @@ export function endpointFields(definitions, {sink, headers}, set, webhook) {
         fieldset('Secret headers', h('div.stack',
             headers.map(({name, value}, index) => fieldRow(
                 Field({label: `Name of header ${index + 1}`, value: name, onInput: (text) => edit(index, {name: text}),
-                    placeholder: 'Authorization'}),
+                    placeholder: 'Authorization', refusal: name.trim() ? undefined : 'Name this header, or delete it.'}),
                 Field({label: `Value of header ${index + 1}`, type: 'password', value, onInput: (text) => edit(index, {value: text}),
-                    placeholder: stored.includes(name) ? 'Unchanged' : ''}),
+                    placeholder: stored.includes(name) ? 'Unchanged' : '', required: !stored.includes(name)}),
                 button({label: 'Delete', about: `header ${index + 1}`, onClick: () => set({headers: headers.toSpliced(index, 1)})}))),
             h('div.actions',
                 button({label: 'Add a header', icon: 'plus', small: true,

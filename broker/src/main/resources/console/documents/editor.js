@@ -50,7 +50,8 @@ const OwnJoin = component(({stream, root, ticked, onChange}) => {
         set({entry: ''});
     }
     return disclosure('Join a table without a foreign key, or under another name',
-        Field({label: 'Join', code: true, value: entry, onInput: (text) => set({entry: text}),
+        Field({label: 'Join', code: true, value: entry, onInput: (text) => set({entry: text}), onEnter: () => run(join),
+            refusal: entry.trim() && 'Add this join, or empty the field.',
             placeholder: 'customers on customer_id = id as customer', hint: 'The column of the outer table stands before the =.'}),
         problem(error), h('div.actions', adminButton({label: 'Add the join', small: true, busy, onClick: () => run(join)})));
 });

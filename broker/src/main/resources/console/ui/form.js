@@ -5,8 +5,16 @@ import {component, h} from './h.js';
 /** The name of a group or a source. */
 export const NAME_PATTERN = '[A-Za-z0-9_\\-]{1,75}';
 
+/** The browser shows the error of a field only if the field is visible. @param {Event} event */
+function unfoldAround({target}) {
+    for (let fold = /** @type {Element} */ (target).closest('details'); fold; fold = fold.parentElement?.closest('details') ?? null) {
+        fold.open = true;
+    }
+}
+
 /** @param {() => void} onSubmit @param {...Child} content */
 export const form = (onSubmit, ...content) => h('form.stack', {
+    onInvalidCapture: unfoldAround,
     onSubmit: (event) => {
         event.preventDefault();
         onSubmit();
@@ -17,17 +25,27 @@ export const form = (onSubmit, ...content) => h('form.stack', {
 export const fieldRow = (...fields) => h('div.field-row', ...fields);
 
 /**
+ * With `onEnter` the Enter key does that, and does not send the form. A `refusal` says why the form cannot be sent with this value.
  * @type {Component<{label: string, value: string, onInput: (value: string) => void, hint?: Child, placeholder?: string,
- *     type?: 'password' | 'search', required?: boolean, pattern?: string, code?: boolean, autofocus?: boolean, suggestions?: string[]}>}
+ *     type?: 'password' | 'search', required?: boolean, pattern?: string, code?: boolean, autofocus?: boolean, suggestions?: string[],
+ *     onEnter?: () => void, refusal?: string}>}
  */
-export const Field = component(({label, value, onInput, hint, type, code, suggestions, ...attributes}) => {
+export const Field = component(({label, value, onInput, hint, type, code, suggestions, onEnter, refusal, ...attributes}) => {
     const id = useId();
+    /** @param {KeyboardEvent} event */
+    function onKeyDown(event) {
+        if (onEnter && event.key === 'Enter' && !event.isComposing) {
+            event.preventDefault();
+            onEnter();
+        }
+    }
     return h('div.field',
         h('label', {for: id}, label),
         h('input', {
             ...attributes, id, value, 'type': /** @type {'text'} */ (type ?? 'text'), 'class': code ? 'mono' : undefined,
             'autocomplete': 'off', 'autocapitalize': 'off', 'spellcheck': false, 'aria-describedby': hint ? `${id}-hint` : undefined,
             'list': suggestions && `${id}-list`, 'onInput': (event) => onInput(event.currentTarget.value),
+            onKeyDown, 'ref': (/** @type {HTMLInputElement | null} */ input) => input?.setCustomValidity(refusal ?? ''),
         }),
         suggestions && h('datalist', {id: `${id}-list`}, suggestions.map((suggestion) => h('option', {value: suggestion}))),
         hint && h('p.hint', {id: `${id}-hint`}, hint));
