@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,10 +20,36 @@ public final class DeadLetters {
 
     private final Requests requests;
     private final String groupPath;
+    private final @Nullable Instant diedUntil;
 
     DeadLetters(Requests requests, String groupPath) {
+        this(requests, groupPath, null);
+    }
+
+    private DeadLetters(Requests requests, String groupPath, @Nullable Instant diedUntil) {
         this.requests = requests;
         this.groupPath = groupPath;
+        this.diedUntil = diedUntil;
+    }
+
+    /**
+     * Number of the dead letters of a group.
+     *
+     * @param lastDiedAt when the last of them died, or the start of 1970 if there is none
+     */
+    public record Total(long count, Instant lastDiedAt) {}
+
+    /** Counts the dead letters. With {@link #diedUntil} you can then redrive or purge those that were counted, and no others. */
+    public Total total() {
+        ObjectNode json = list(null, 1, false, "&total=true").json();
+        return new Total(
+                json.path("total").asLong(),
+                Instant.parse(json.path("last_died_at").asText(Instant.EPOCH.toString())));
+    }
+
+    /** Returns a copy whose {@link #redrive} and {@link #purge} spare the dead letters that have died after this time. */
+    public DeadLetters diedUntil(Instant time) {
+        return new DeadLetters(requests, groupPath, time);
     }
 
     /**
@@ -247,7 +274,11 @@ public final class DeadLetters {
      * repeat it: it then redrives further dead letters.
      */
     public Changed redrive(Selection selection) {
-        return requests.call("POST", groupPath + "/redrive", Json.write(selection.toJson()), false, Changed.class);
+        Map<String, Object> json = selection.toJson();
+        if (diedUntil != null) {
+            json.put("died_until", diedUntil.toString());
+        }
+        return requests.call("POST", groupPath + "/redrive", Json.write(json), false, Changed.class);
     }
 
     /**
@@ -258,7 +289,8 @@ public final class DeadLetters {
      */
     public Changed purge(@Nullable String offset, int max) {
         String path =
-                groupPath + "/dead-letters?max=" + max + (offset == null ? "" : "&offset=" + Requests.encoded(offset));
+                groupPath + "/dead-letters?max=" + max + (offset == null ? "" : "&offset=" + Requests.encoded(offset))
+                + (diedUntil == null ? "" : "&died_until=" + Requests.encoded(diedUntil.toString()));
         return requests.call("DELETE", path, null, false, Changed.class);
     }
 

@@ -19,6 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Commands that destroy something ask a person first, and say what they destroyed. */
 class ConfirmationTest extends OnFakeApi {
 
+    private static final String BOUNDED_PURGE =
+            "DELETE /v1/groups/g/dead-letters?max=10000&died_until=2026-11-21T10%3A00%3A01Z";
+
     private final List<String> questions = new ArrayList<>();
 
     /** @param needsYes true if a script has to give {@code --yes}, as in the releases */
@@ -54,6 +57,10 @@ class ConfirmationTest extends OnFakeApi {
                 .responses("PATCH /v1/streams/crm", stream)
                 .responses("DELETE /v1/streams/crm", "204")
                 .responses("DELETE /v1/groups/g/dead-letters?max=10000", "{\"dropped\":7,\"next\":null}")
+                .responses(
+                        "GET /v1/groups/g/dead-letters?limit=1&total=true",
+                        "{\"dead_letters\":[],\"next\":null,\"total\":7,\"last_died_at\":\"2026-11-21T10:00:01Z\"}")
+                .responses(BOUNDED_PURGE, "{\"dropped\":7,\"next\":null}")
                 .responses("DELETE /v1/groups/g/dead-letters/4", "{\"dropped\":1,\"next\":null}")
                 .responses(
                         "GET /v1/sources/crm",
@@ -109,6 +116,16 @@ class ConfirmationTest extends OnFakeApi {
 
         assertThat(answering("n", destruction.command() + " --yes").exitCode()).isZero();
         assertThat(questions).isEmpty();
+    }
+
+    @Test
+    void shouldDoNoMoreThanTheQuestionHasShown() {
+        answering("y", "dead-letters purge g --all");
+        answering("y", "groups seek g --to latest");
+
+        assertThat(changes()).hasSize(2);
+        assertThat(changes().getFirst()).startsWith(BOUNDED_PURGE);
+        assertThat(changes().getLast()).contains("9").doesNotContain("latest");
     }
 
     @ParameterizedTest

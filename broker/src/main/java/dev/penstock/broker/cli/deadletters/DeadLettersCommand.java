@@ -11,7 +11,7 @@ import dev.penstock.broker.cli.common.TextTable;
 import dev.penstock.broker.cli.streams.EventOptions;
 import dev.penstock.client.DeadLetters;
 import dev.penstock.client.Event;
-import dev.penstock.client.PenstockClient;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +41,20 @@ public final class DeadLettersCommand extends ParentCommand {
     private static void checkPositive(String option, int value) {
         if (value < 1) {
             throw new CommandFailed(ExitCode.USAGE, "expected " + option + " 1 or more, but got " + value, "");
+        }
+    }
+
+    /** The bound of a redrive or a purge. */
+    static final class DiedUntilOption {
+
+        @Option(
+                names = "--died-until",
+                paramLabel = "TIME",
+                description = "Spare the dead letters that have died after this time, such as 2026-11-21T10:00:00Z.")
+        private @Nullable Instant time;
+
+        DeadLetters limit(DeadLetters all) {
+            return time == null ? all : all.diedUntil(time);
         }
     }
 
@@ -196,13 +210,16 @@ public final class DeadLettersCommand extends ParentCommand {
                 description = "Dead letters a second, 1 to 10,000. Default: no limit.")
         private @Nullable Integer rate;
 
+        @Mixin
+        private final DiedUntilOption diedUntil = new DiedUntilOption();
+
         @Override
         public void run() {
             checkPositive("--max", max);
             if (rate != null) {
                 checkPositive("--rate", rate);
             }
-            DeadLetters deadLetters = session.client().deadLetters(group);
+            DeadLetters deadLetters = diedUntil.limit(session.client().deadLetters(group));
             DeadLetters.Selection selection =
                     new DeadLetters.Selection(events.tables(), events.actions(), where, numbers, null, null, rate);
             long total = 0;
@@ -242,6 +259,9 @@ public final class DeadLettersCommand extends ParentCommand {
         private boolean all;
 
         @Mixin
+        private final DiedUntilOption diedUntil = new DiedUntilOption();
+
+        @Mixin
         private final ConfirmOption consent = new ConfirmOption();
 
         @Override
@@ -252,14 +272,23 @@ public final class DeadLettersCommand extends ParentCommand {
                         "expected either numbers or --all, but got " + (all ? "both" : "neither"),
                         "see them with penstock dead-letters ls " + group);
             }
-            PenstockClient client = session.client();
-            if (consent.willAsk()) {
-                long stored = client.group(group).deadLetters();
-                consent.ask("group '" + group + "' has " + Quantities.count(stored, "dead letter") + "; "
-                        + (all ? "all of them" : "number " + String.join(", ", numbers))
-                        + " would be deleted, and could not be redriven any more");
+            if (!all && diedUntil.time != null) {
+                throw new CommandFailed(ExitCode.USAGE, "expected --died-until only with --all, but got numbers", "");
             }
-            delete(client.deadLetters(group));
+            DeadLetters deadLetters = session.client().deadLetters(group);
+            delete(consent.willAsk() ? agreed(deadLetters) : diedUntil.limit(deadLetters));
+        }
+
+        /** Those that die while the person reads the question are spared. */
+        private DeadLetters agreed(DeadLetters deadLetters) {
+            DeadLetters.Total stored = deadLetters.total();
+            Instant given = diedUntil.time;
+            Instant bound = given != null && given.isBefore(stored.lastDiedAt()) ? given : stored.lastDiedAt();
+            String many = bound.equals(stored.lastDiedAt()) ? "all of them" : "those that died until " + bound;
+            consent.ask("group '" + group + "' has " + Quantities.count(stored.count(), "dead letter") + "; "
+                    + (all ? many : "number " + String.join(", ", numbers))
+                    + " would be deleted, and could not be redriven any more");
+            return deadLetters.diedUntil(bound);
         }
 
         private void delete(DeadLetters deadLetters) {

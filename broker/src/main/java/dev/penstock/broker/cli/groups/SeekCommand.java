@@ -63,10 +63,8 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
         if (noEnd && until.isGiven()) {
             throw new CommandFailed(ExitCode.USAGE, "--until and --no-end exclude each other", "");
         }
-        Seek moved = Seek.to(position);
-        Seek seek = noEnd
-                ? moved.withoutEnd()
-                : until.position(session, this::stream).map(moved::until).orElse(moved);
+        Optional<StartAt> last = until.position(session, this::stream);
+        Seek seek = seek(position, last);
         PenstockClient client = session.client();
         if (!dryRun && consent.willAsk()) {
             GroupInfo before = client.group(group);
@@ -76,6 +74,11 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
                     + planned.from() + " to " + planned.to() + ": " + effect(planned)
                     + matching(planned).map(text -> "; " + text).orElse("")
                     + end(planned).map(text -> "; " + text).orElse(""));
+            // Events that arrive while the person reads the question are not skipped. No offset may lie beyond the group's end.
+            String end = planned.until();
+            if (position.equals(StartAt.latest()) && (end == null || planned.to().compareTo(end) <= 0)) {
+                seek = seek(StartAt.at(planned.to()), last);
+            }
         }
         Sought sought = client.seek(group, seek, dryRun);
         if (session.isJson()) {
@@ -93,6 +96,11 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
         } else {
             session.err().println("moved " + group + ": " + effect(sought));
         }
+    }
+
+    private Seek seek(StartAt position, Optional<StartAt> last) {
+        Seek moved = Seek.to(position);
+        return noEnd ? moved.withoutEnd() : last.map(moved::until).orElse(moved);
     }
 
     private Optional<String> end(Sought seek) {

@@ -22,6 +22,7 @@ import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.MoveTask;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,12 +90,21 @@ public final class DeadLetterService {
      * @param numbers only these, if not empty
      * @param from no lower number
      * @param max 1 to {@link #MAX_CHANGED}
+     * @param diedUntil none that died later. A number would be no bound, because a redriven message keeps its number when it dies again.
      */
-    public record Selection(String group, EventFilter filter, List<Long> numbers, long from, int max) {
+    public record Selection(
+            String group, EventFilter filter, List<Long> numbers, long from, int max, Instant diedUntil) {
         public Selection {
             numbers = List.copyOf(numbers);
         }
+
+        public Selection(String group, EventFilter filter, List<Long> numbers, long from, int max) {
+            this(group, filter, numbers, from, max, Instant.MAX);
+        }
     }
+
+    /** @param lastDiedAt as a bound, it selects none that has died since the count; empty if there is no dead letter */
+    public record Total(long count, Optional<Instant> lastDiedAt) {}
 
     /**
      * @param changed how many were redriven or dropped
@@ -130,6 +140,31 @@ public final class DeadLetterService {
     /** Lists those that are wanted, among a bounded number. So a page can be empty without being the last. Blocks on the store. */
     public Page search(Query query, Predicate<Listed> wanted) {
         return list(query, MAX_LOOKED, wanted);
+    }
+
+    /**
+     * Counts the dead letters. Among millions, the time may run out before it finds one that has died again after the one with the
+     * highest number. The bound then spares that one. Blocks on the store.
+     */
+    public Total total(String name) {
+        long until = nanoTime.getAsLong() + MAX_NANOS;
+        try (MachineView view = openView()) {
+            GroupState group = GroupCommandExecutor.named(view, name);
+            List<DeadLetter> rows = NewestDeadLetters.read(view, group, Long.MAX_VALUE, 1);
+            if (rows.isEmpty()) {
+                return new Total(0, Optional.empty());
+            }
+            long last = rows.getFirst().deadLetteredWallMillis();
+            long from = 0;
+            while (!isOver(until)
+                    && !(rows = view.deadLetters().kept(group, from, MAX_LISTED)).isEmpty()) {
+                for (DeadLetter deadLetter : rows) {
+                    last = Math.max(last, deadLetter.deadLetteredWallMillis());
+                }
+                from = rows.getLast().number() + 1;
+            }
+            return new Total(group.deadLetters(), Optional.of(Instant.ofEpochMilli(last)));
+        }
     }
 
     private Page list(Query query, int maxLooked, Predicate<Listed> wanted) {
@@ -252,7 +287,7 @@ public final class DeadLetterService {
         int max = Math.min(MAX_PER_COMMAND, selection.max() - done.changed());
         try (MachineView view = openView()) {
             GroupState group = GroupCommandExecutor.named(view, selection.group());
-            Picking picking = new Picking(view, group, filter, max, until);
+            Picking picking = new Picking(view, group, filter, selection.diedUntil(), max, until);
             OptionalLong next = selection.numbers().isEmpty()
                     ? picking.from(done.next().orElse(selection.from()))
                     : picking.of(selection.numbers(), done.next().orElse(selection.from()));
@@ -267,15 +302,17 @@ public final class DeadLetterService {
         private final MachineView view;
         private final GroupState group;
         private final GroupFilter filter;
+        private final Instant diedUntil;
         private final int max;
         private final long untilNanos;
         private final List<Long> deadLetters = new ArrayList<>();
         private int looked;
 
-        Picking(MachineView view, GroupState group, GroupFilter filter, int max, long untilNanos) {
+        Picking(MachineView view, GroupState group, GroupFilter filter, Instant diedUntil, int max, long untilNanos) {
             this.view = view;
             this.group = group;
             this.filter = filter;
+            this.diedUntil = diedUntil;
             this.max = max;
             this.untilNanos = untilNanos;
         }
@@ -317,6 +354,9 @@ public final class DeadLetterService {
 
         private void look(DeadLetter deadLetter) {
             looked++;
+            if (Instant.ofEpochMilli(deadLetter.deadLetteredWallMillis()).isAfter(diedUntil)) {
+                return;
+            }
             // ReplayedLetterTask deletes a settled one in a moment.
             if (matches(event(view, deadLetter)) && !Replays.haveSettled(view, group, deadLetter)) {
                 deadLetters.add(deadLetter.number());

@@ -15,6 +15,7 @@ import dev.penstock.broker.features.deadletters.DeadLetterService.Listed;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Page;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Query;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Selection;
+import dev.penstock.broker.features.deadletters.DeadLetterService.Total;
 import dev.penstock.broker.features.streams.api.Event;
 import dev.penstock.broker.features.streams.api.EventPreview;
 import dev.penstock.broker.features.streams.api.FilterMembers;
@@ -54,6 +55,8 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
     private static final String ALL = "/v1/groups/{group}/dead-letters";
     private static final String ONE = ALL + "/{dead_letter}";
     static final String FROM = "The number to start at, such as `next` of the previous response.";
+    private static final String DIED_UNTIL =
+            "Spares the dead letters that have died after this time, such as `last_died_at` of the list.";
 
     record ListQuery(
             @As(GroupNames.OfGroup.class) String group,
@@ -67,6 +70,10 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             Optional<String> search,
 
             @Default("asc") @Words({"asc", "desc"}) String order,
+
+            @Doc("Includes `total` and `last_died_at`.") @Default("false")
+            boolean total,
+
             @JsonUnwrapped EventPreview preview) {}
 
     record OnePath(
@@ -85,7 +92,9 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             long offset,
 
             @Default("1000") @Range(min = 1, max = MAX_CHANGED)
-            int max) {}
+            int max,
+
+            @Doc(DIED_UNTIL) Optional<Instant> diedUntil) {}
 
     record RedriveDeadLettersRequest(
             @As(FilterMembers.class) Optional<EventFilter> filter,
@@ -100,13 +109,21 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             int max,
 
             @Doc("Dead letters a second. This request redrives those of one second.") @Range(min = 1, max = MAX_CHANGED)
-            Optional<Integer> rate) {}
+            Optional<Integer> rate,
+
+            @Doc(DIED_UNTIL) Optional<Instant> diedUntil) {}
 
     record DeadLetterPage(
             @Safe List<DeadLetter> deadLetters,
 
             @Safe @Doc("Where the next request starts, or null at the end.") @As(Codecs.Offset.class) @Nullable
-            Long next) {}
+            Long next,
+
+            @Safe @Doc("The number of all dead letters of the group, whatever the search.")
+            Optional<Long> total,
+
+            @Safe @Doc("When the last of those in `total` died. It is not present if there is none.")
+            Optional<Instant> lastDiedAt) {}
 
     public record DeadLetter(
             @Safe @Doc("Its number in the group.") @As(Codecs.Offset.class)
@@ -196,7 +213,8 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             List<DeadLetter> found = page.deadLetters().stream()
                     .map(listed -> shown(listed, wanted.preview()))
                     .toList();
-            return Reply.ok(new DeadLetterPage(found, Codecs.Offset.orNull(page.next())))
+            Optional<Total> total = wanted.total() ? Optional.of(deadLetters.total(wanted.group())) : Optional.empty();
+            return Reply.ok(new DeadLetterPage(found, Codecs.Offset.orNull(page.next()), total.map(Total::count), total.flatMap(Total::lastDiedAt)))
                     .withLogIndex(page.logIndex());
         });
     }
@@ -253,18 +271,19 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
                 request.filter().orElse(EventFilter.ALL),
                 request.deadLetters().stream().map(OffsetInput::parse).toList(),
                 request.offset(),
-                Math.min(request.max(), request.rate().orElse(MAX_CHANGED)));
+                Math.min(request.max(), request.rate().orElse(MAX_CHANGED)),
+ request.diedUntil().orElse(Instant.MAX));
         boolean paced = request.rate().isPresent();
         return deadLetters.redrive(selection).thenApply(changed -> Redriven.reply(changed, paced));
     }
 
     private CompletableFuture<Reply<Dropped>> drop(OnePath one) {
-        return drop(new DropQuery(one.group(), one.deadLetter(), 1), List.of(one.deadLetter()));
+        return drop(new DropQuery(one.group(), one.deadLetter(), 1, Optional.empty()), List.of(one.deadLetter()));
     }
 
     private CompletableFuture<Reply<Dropped>> drop(DropQuery query, List<Long> numbers) {
         return deadLetters
-                .drop(new Selection(query.group(), EventFilter.ALL, numbers, query.offset(), query.max()))
+                .drop(new Selection(query.group(), EventFilter.ALL, numbers, query.offset(), query.max(), query.diedUntil().orElse(Instant.MAX)))
                 .thenApply(changed -> Reply.ok(new Dropped(changed.changed(), Codecs.Offset.orNull(changed.next())))
                         .withLogIndex(changed.logIndex()));
     }

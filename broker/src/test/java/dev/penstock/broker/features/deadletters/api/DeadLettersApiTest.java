@@ -119,6 +119,26 @@ class DeadLettersApiTest extends OnTestNode {
     }
 
     @Test
+    void shouldSpareWhatHasDiedSinceTheCount() throws IOException {
+        String counted = "1970-01-01T00:00:03Z";
+        assertThat(call("GET", LETTERS + "?limit=1&total=true", "").text())
+                .endsWith("\"total\":3,\"last_died_at\":\"" + counted + "\"}");
+        call("POST", "/v1/groups/orders/redrive", "{\"dead_letters\":[\"0\"]}");
+        node.groups.insert(1);
+        for (int delivery = 0; delivery < 2; delivery++) {
+            node.groups.fail("orders", 2);
+            node.groups.log.advanceOnly(1_000);
+        }
+        LeaderSteps.makeDeadLetters(node.groups.log);
+
+        assertThat(call("DELETE", LETTERS + "?died_until=" + counted, "").text())
+                .isEqualTo("{\"dropped\":2,\"next\":null}");
+        assertThat(call("POST", "/v1/groups/orders/redrive", "{\"died_until\":\"" + counted + "\"}").text())
+                .startsWith("{\"redriven\":0,");
+        assertThat(deadLetters()).isEqualTo(2);
+    }
+
+    @Test
     void shouldPutBackByNumberAndAllOfThem() throws IOException {
         String some = "{\"dead_letters\":[\"0000000000000002\",\"9\"]}";
 
