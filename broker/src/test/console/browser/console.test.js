@@ -6,6 +6,7 @@ import {after, before, describe, it} from 'node:test';
 import {access} from './access.js';
 import {BACKUP_SETTINGS, backups, noBackups} from './backups.js';
 import {cluster} from './cluster.js';
+import {confirmed} from './confirmed.js';
 import {consumers} from './consumers.js';
 import {documents} from './documents.js';
 import {events} from './events.js';
@@ -56,7 +57,8 @@ describe('the console', {concurrency: 2}, () => {
         // The events come late, because every later search would read the one of 16 MiB. The last suite kills nodes.
         inOneTab(async () => demo, {
             'with other keys': access, 'with groups': consumers, 'with programs to copy': snippets, 'with documents': documents,
-            'with forms': forms, 'without backups': noBackups, 'with events': events, 'with a cluster that changes': cluster,
+            'with forms': forms, 'with changes beside a dialog': confirmed,
+            'without backups': noBackups, 'with events': events, 'with a cluster that changes': cluster,
         });
     });
 

@@ -4,14 +4,14 @@ import {api, sql, until} from './programs.js';
 import {assertAccessible, confirm, press, pressAndConfirm, sees, tick, type, visit} from './tab.js';
 
 /** A group that has three rows of its own. @param {Target} demo @param {string} name @param {object} [settings] */
-async function groupWithRows(demo, name, settings) {
+export async function groupWithRows(demo, name, settings) {
     await api(demo, 'POST', 'groups', {name, filter: {where: `record.status == '${name}'`}, visibility_timeout: '1h',
         accept: ['missing_old_values'], ...settings});
     await sql(demo.postgres, `insert into orders (status, note) values ('${name}', 'one'), ('${name}', 'two'), ('${name}', 'three')`);
 }
 
 /** @param {Target} demo @param {string} name @param {number} count */
-async function receive(demo, name, count) {
+export async function receive(demo, name, count) {
     /** @type {{receipt: string, event: {record?: {note: string}, note?: string}}[]} */
     const messages = [];
     while (messages.length < count) {

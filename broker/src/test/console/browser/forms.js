@@ -18,6 +18,16 @@ export const forms = {
         await isAskedFor(tab, 'Deliveries before a dead letter');
     },
 
+    async 'should tick a table with Enter, and not create a group without one that was typed'(tab) {
+        await visit(tab, '#/new-consumer');
+        await type(tab, 'Name', 'searched');
+        await type(tab, 'Search the tables', 'tenant_*.orders');
+        await press(tab, 'Create the group');
+        await isAskedFor(tab, 'Search the tables');
+        await tab.keyboard.press('Enter');
+        await tab.getByRole('checkbox', {name: 'tenant_*.orders', checked: true}).waitFor();
+    },
+
     async 'should ask for the value of a secret header that is renamed'(tab, demo) {
         await api(demo, 'POST', 'webhooks',
             {name: 'renamed', url: 'http://127.0.0.1:1/', headers: {'X-Old': 'sesame'}, filter: {actions: ['truncate']}});
@@ -27,6 +37,12 @@ export const forms = {
         await confirm(tab, 'Save');
         await isAskedFor(tab, 'Value of header 1');
         await type(tab, 'Value of header 1', 'sesame');
+        await confirm(tab, 'Add a header');
+        await type(tab, 'Name of header 2', 'x-new');
+        await type(tab, 'Value of header 2', 'other');
+        await confirm(tab, 'Save');
+        await isAskedFor(tab, 'Name of header 2');
+        await confirm(tab, 'Delete header 2');
         await confirm(tab, 'Save');
         await tab.getByRole('dialog').waitFor({state: 'hidden'});
         assert.deepEqual((await api(demo, 'GET', 'webhooks/renamed')).headers, ['X-New']);

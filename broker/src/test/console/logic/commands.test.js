@@ -47,8 +47,9 @@ const EXAMPLES = [
     actions.seek('billing', {at: '0'}, {noEnd: true}), actions.discard('billing', '7000'), actions.acceptLoss('billing'),
     actions.cancelReplay('billing', 7), actions.replay('billing', {at: '0'}, 'latest', {dryRun: true}),
     actions.replay('billing', {at: '0'}, 'latest', {changedRows: 'to_present'}),
-    actions.redrive('billing'), actions.redrive('billing', ['7000']), actions.deleteDeadLetters('billing'),
-    actions.deleteDeadLetters('billing', ['7000']), actions.receive('billing'), actions.testFilter('crm', filter),
+    ...[{diedUntil: '2026-11-21T10:00:00.123Z'}, {numbers: ['7000']}]
+        .flatMap((letters) => [actions.redrive('billing', letters), actions.deleteDeadLetters('billing', letters)]),
+    actions.receive('billing'), actions.testFilter('crm', filter),
     actions.testTransform('crm', filter, transform), actions.updateGroup(consumer, {transform}),
     actions.updateGroup(consumer, {transform: null}),
     actions.testEndpoint(endpoint, ofHook), actions.createWebhook({...consumer, name: 'hook'}, endpoint, ofHook),

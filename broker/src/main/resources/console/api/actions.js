@@ -15,6 +15,9 @@ const post = (segments, command, body) => request('POST', segments, command, bod
 /** @param {(string | number)[]} segments @param {string[]} command @param {object} body */
 const create = (segments, command, body) => ({...post(segments, command, body), creates: true});
 
+/** @param {ReturnType<typeof request>} action */
+const once = (action) => ({...action, once: true});
+
 /** @param {Api.Filter} [filter] */
 const filterOptions = (filter) => ({table: filter?.tables, action: filter?.actions, where: filter?.where});
 
@@ -132,8 +135,8 @@ export const previewBackfill = (stream, table) => post(['backfills', 'preview'],
 
 /** @type {(source: string, table: string, group?: string) => Api.Action<Api.Created<Api.Backfill>>} */
 export const startBackfill = (source, table, group) =>
-    create(['sources', source, 'backfills'], words('backfill start', [table], {source, group, paced: Boolean(group)}),
-        {table, group, paced: group ? true : undefined});
+    once(create(['sources', source, 'backfills'], words('backfill start', [table], {source, group, paced: Boolean(group)}),
+        {table, group, paced: group ? true : undefined}));
 
 /** @type {(backfill: Api.Backfill, verb: 'pause' | 'resume' | 'cancel') => Api.Action<Api.Backfill>} */
 export const controlBackfill = ({source, id}, verb) =>
@@ -236,32 +239,37 @@ export const acceptLoss = (group) => post(['groups', group, 'accept-loss'], word
 export const discard = (group, offset) => post(['groups', group, 'discard'], words('groups discard', [group, offset]), {offset});
 
 /** @type {(group: string, to: Api.Start, options?: {dryRun?: boolean, noEnd?: boolean}) => Api.Action<Api.Seek>} */
-export const seek = (group, to, {dryRun, noEnd} = {}) => post(['groups', group, 'seek'],
+export const seek = (group, to, {dryRun, noEnd} = {}) => once(post(['groups', group, 'seek'],
     words('groups seek', [group], {'at': positionWord(to), 'no-end': noEnd, 'dry-run': dryRun}),
-    {to, dry_run: dryRun, ...(noEnd && {until: null})});
+    {to, dry_run: dryRun, ...(noEnd && {until: null})}));
 
 /**
  * @type {(group: string, start: Api.Start, until: Api.Start, options?: {dryRun?: boolean, changedRows?: Api.ChangedRows})
  *     => Api.Action<Api.Replay>}
  */
-export const replay = (group, start, until, {dryRun, changedRows} = {}) => post(['groups', group, 'replays'],
+export const replay = (group, start, until, {dryRun, changedRows} = {}) => once(post(['groups', group, 'replays'],
     words('replay', [group],
         {'at': positionWord(start), 'until': positionWord(until), 'changed-rows': changedRows, 'dry-run': dryRun, 'no-wait': !dryRun}),
-    {start, until, changed_rows: changedRows, dry_run: dryRun});
+    {start, until, changed_rows: changedRows, dry_run: dryRun}));
 
 /** @type {(group: string, id: number) => Api.Action<Api.Replay>} */
 export const cancelReplay = (group, id) => request('DELETE', ['groups', group, 'replays', id], words('replay', [group], {cancel: true}));
 
-/** @type {(group: string, numbers?: string[], offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
-export const redrive = (group, numbers, offset) => post(['groups', group, 'redrive'],
-    words('dead-letters redrive', [group, ...numbers ?? []]), {dead_letters: numbers, offset});
+/** @typedef {{numbers: string[], diedUntil?: undefined} | {numbers?: undefined, diedUntil: string}} Letters */
+
+/** @type {(group: string, letters: Letters, offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
+export const redrive = (group, {numbers, diedUntil}, offset) => post(['groups', group, 'redrive'],
+    words('dead-letters redrive', [group, ...numbers ?? []], {'died-until': diedUntil}),
+    {dead_letters: numbers, died_until: diedUntil, offset});
 
 /**
  * The request deletes only the first of the numbers, or without them a limited number of dead letters.
- * @type {(group: string, numbers?: string[]) => Api.Action<{dropped: number, next: string | null}>}
+ * @type {(group: string, letters: Letters, offset?: string) => Api.Action<{dropped: number, next: string | null}>}
  */
-export const deleteDeadLetters = (group, numbers) => request('DELETE', ['groups', group, 'dead-letters', ...numbers?.slice(0, 1) ?? []],
-    words('dead-letters purge', [group, ...numbers ?? []], {all: !numbers}));
+export const deleteDeadLetters = (group, {numbers = [], diedUntil}, offset) => ({
+    method: 'DELETE', path: path(['v1', 'groups', group, 'dead-letters', ...numbers.slice(0, 1)], {died_until: diedUntil, offset}),
+    command: words('dead-letters purge', [group, ...numbers], {'all': diedUntil !== undefined, 'died-until': diedUntil}),
+});
 
 /** @type {(group: string) => Api.Action<{messages: {receipt: string}[]}>} */
 export const receive = (group) =>
@@ -340,7 +348,7 @@ export const updateDocuments = (name, tree) => request('PATCH', ['documents', na
     ...Object.entries(tree).filter(([, value]) => value.length === 0).map(([option]) => `--${option}=`)], tree);
 
 /** @type {(name: string) => Api.Action<Api.Documents>} */
-export const rebuildDocuments = (name) => post(['documents', name, 'rebuild'], words('documents rebuild', [name]), {});
+export const rebuildDocuments = (name) => once(post(['documents', name, 'rebuild'], words('documents rebuild', [name]), {}));
 
 /** @type {(name: string) => Api.Action<unknown>} */
 export const deleteDocuments = (name) => request('DELETE', ['documents', name], words('documents delete', [name], {yes: true}));

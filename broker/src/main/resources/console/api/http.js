@@ -17,18 +17,23 @@ export class ApiError extends Error {
     get passes() {
         return this.status === 0 || this.status === 429 || (this.status > 501 && this.code !== 'SOURCE_UNAVAILABLE');
     }
+
+    /** Whether the request may have been carried out all the same. */
+    get isUndecided() {
+        return ['UNREACHABLE', 'PROXY', 'OUTCOME_UNKNOWN'].includes(this.code);
+    }
 }
 
 /** @param {unknown} thrown */
 export const asApiError = (thrown) => (thrown instanceof ApiError ? thrown : new ApiError(500, 'CONSOLE', String(thrown)));
 
-/** An error of SQS has other members than one of the HTTP API. @param {Response} response */
-async function problemOf(response) {
+/** An error of SQS has other members than one of the HTTP API. @param {Response} response @param {string} doubt */
+async function problemOf(response, doubt) {
     const problem = await response.json().catch(() => undefined);
     const [code, detail] = problem?.__type ? [problem.__type, problem.message] : [problem?.code, problem?.detail];
     return typeof detail === 'string'
         ? new ApiError(response.status, code, detail, problem.risks)
-        : new ApiError(response.status, 'PROXY', `a proxy answered with the status ${response.status}, and no node did`);
+        : new ApiError(response.status, 'PROXY', `a proxy answered with the status ${response.status}, and no node did${doubt}`);
 }
 
 /**
@@ -38,6 +43,7 @@ async function problemOf(response) {
  * @param {{signal?: AbortSignal, token?: string}} options `token` replaces the key of the session
  */
 async function exchange({method = 'GET', path, headers, body}, read, {signal, token = session.get().token}) {
+    const doubt = method === 'GET' ? '' : ', so the request may or may not have been carried out';
     try {
         const response = await fetch(`${base}/${path}`, {
             method, signal, body: body && JSON.stringify(body), cache: 'no-store', credentials: 'same-origin',
@@ -51,9 +57,8 @@ async function exchange({method = 'GET', path, headers, body}, read, {signal, to
                 ? 'Your key has stopped working, because it was revoked or its secret has expired.'
                 : 'The cluster does not accept this key. It is mistyped, revoked, expired, or belongs to another cluster.');
         }
-        throw await problemOf(response);
+        throw await problemOf(response, doubt);
     } catch (thrown) {
-        const doubt = method === 'GET' ? '' : ', so the request may or may not have been carried out';
         throw thrown instanceof ApiError ? thrown : new ApiError(0, 'UNREACHABLE', `the node did not answer${doubt}`);
     }
 }

@@ -44,6 +44,9 @@ export const clock = (stream) => get(['streams', stream, 'clock']);
 /** @type {() => Api.Query<{streams: Api.Stream[]}>} */
 export const streams = () => get(['streams']);
 
+/** @type {(name: string) => Api.Query<Api.Stream>} */
+export const stream = (name) => get(['streams', name]);
+
 /** @type {(stream: string, filter: Api.Filter, query: QueryValues) => Api.Query<Api.EventPage>} */
 export const events = (stream, {tables, actions, where}, query) =>
     getRows(['streams', stream, 'events'], {...query, tables: tables?.join(','), actions: actions?.join(','), where});
@@ -77,6 +80,9 @@ export const messages = (group, query) => getRows(['groups', group, 'messages'],
 
 /** @type {(group: string, query: QueryValues) => Api.Query<{dead_letters: Api.DeadLetter[], next: string | null}>} */
 export const deadLetters = (group, query) => getRows(['groups', group, 'dead-letters'], {order: 'desc', events: true, limit: 25, ...query});
+
+/** @type {(group: string) => Api.Query<Api.Schema<'DeadLetterPage'>>} */
+export const deadLetterTotal = (group) => get(['groups', group, 'dead-letters'], {limit: 1, total: true});
 
 /** @type {(group: string, number: string, preview?: number) => Api.Query<Api.DeadLetter>} */
 export const deadLetter = (group, number, preview) => getRows(['groups', group, 'dead-letters', number], {preview});

@@ -5,10 +5,13 @@ declare namespace Api {
 
     /** A GET. `rows` marks a response with values of rows, whose numbers must not be rounded. */
     interface Query<T> { path: string; rows?: boolean; response?: T }
-    /** A request with the words of the command that does the same. `shown` is the body without its secrets. */
+    /**
+     * A request with the words of the command that does the same. `shown` is the body without its secrets. One with `once` would do
+     * its work again if it were repeated.
+     */
     interface Action<T> {
         method: string; path: string; headers?: Record<string, string>; body?: object; shown?: object; rows?: boolean;
-        program?: string; command: string[]; creates?: boolean; response?: T;
+        once?: boolean; program?: string; command: string[]; creates?: boolean; response?: T;
     }
     /** The response to an action that `creates`. A repeated creation succeeds too, and only its status tells the two apart. */
     type Created<T> = T & {existed?: boolean};

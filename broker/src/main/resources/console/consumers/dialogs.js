@@ -10,12 +10,19 @@ import {isAge, positionForms, positionOf} from '../logic/position.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {actionForm} from '../ui/action.js';
 import {Choice, Field, fieldRow, Select} from '../ui/form.js';
+import {useGuard} from '../ui/guard.js';
 import {component, h} from '../ui/h.js';
 import {loaded, notice} from '../ui/layout.js';
 import {preferences} from '../ui/preferences.js';
 import {filterFields, FilterTrial, tidy} from './filter.js';
 import {useRisks} from './risks.js';
 import {TransformFields, TransformTrial} from './transform.js';
+
+/**
+ * Events that arrive after the preview are not skipped. No offset may lie beyond the end of a group.
+ * @param {Api.Start} to @param {Api.Seek} preview @returns {Api.Start}
+ */
+const asPreviewed = (to, {to: at, until = at}) => (to === 'latest' && at <= until ? {at: offset(at)} : to);
 
 /** The button works only once the preview of that very position is shown. @type {Component<{group: Api.Group}>} */
 export const Seek = component(({group}) => {
@@ -30,7 +37,8 @@ export const Seek = component(({group}) => {
     const preview = useQuery(isSettled && to && actions.seek(group.name, to, {dryRun: true, noEnd}));
     const skips = Boolean(preview.data?.matching?.skipped);
     return actionForm({
-        action: to && preview.data && actions.seek(group.name, to, {noEnd}), label: skips ? 'Skip the events' : 'Seek',
+        action: to && preview.data && actions.seek(group.name, asPreviewed(to, preview.data), {noEnd}),
+        label: skips ? 'Skip the events' : 'Seek',
         look: skips ? 'danger' : 'primary',
         done: (seek) => outcomes.sought(group.name, seek),
     },
@@ -131,7 +139,8 @@ export const Settings = component(({group}) => {
     };
     const {accepting, failure} = useRisks(group.stream, group.accept ?? []);
     const action = Object.keys(change).length > 0 ? accepting(actions.updateGroup(group, change)) : undefined;
-    return actionForm({action, failure, label: 'Save', done: ({name}) => `The settings of ${name} are saved.`},
+    const guard = useGuard(queries.group(group.name), group);
+    return actionForm({action, failure, guard, label: 'Save', done: ({name}) => `The settings of ${name} are saved.`},
         can(group, 'dead_letters') && fieldRow(
             can(group, 'receive') && Field({label: 'Visibility timeout', value: fields.timeout, onInput: (timeout) => set({timeout})}),
             maxDeliveriesField(fields.most, (most) => set({most}))),

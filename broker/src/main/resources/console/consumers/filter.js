@@ -29,8 +29,13 @@ const Tables = component(({stream, names, chosen, onChange}) => {
     const found = all.filter((name) => name.toLowerCase().includes(search.trim().toLowerCase()));
     const typed = /^\S+\.\S+$/.test(search.trim()) && found.length === 0 ? [search.trim()] : [];
     const shown = [...new Set([...found.slice(0, TABLES_SHOWN), ...typed, ...chosen])];
+    const matching = search.trim() ? [...found, ...typed] : [];
+    const [only] = matching.length === 1 ? matching : [];
+    const isLeftOut = search.trim() !== '' && !matching.some((name) => chosen.includes(name));
     return fieldset('Tables',
         h('div.unlabelled', Field({label: 'Search the tables', type: 'search', value: search, onInput: setSearch,
+            onEnter: () => only && onChange(toggled(chosen, only, true)),
+            refusal: isLeftOut ? 'Tick a table that this search finds, or empty the field.' : undefined,
             placeholder: 'Search, or type a pattern such as tenant_*.orders'})),
         h('div.checks', shown.map((name) => h('div', {key: name},
             checkbox(isolated(name), chosen.includes(name), (checked) => onChange(toggled(chosen, name, checked)))))),

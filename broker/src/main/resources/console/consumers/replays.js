@@ -63,6 +63,8 @@ export const NewReplay = component(({group}) => {
     const plan = last?.of.from === typed.from && last.of.until === typed.until ? last.plan : undefined;
     const hasChanged = Boolean(plan?.changed_rows);
     const changedRows = hasChanged && way ? /** @type {Api.ChangedRows} */ (way) : undefined;
+    const look = () => run(async () => setLast({of: typed, plan: await planOf(group, typed)}));
+    const onEnter = plan ? undefined : look;
     return actionForm({
         action: plan && (changedRows || !hasChanged)
             ? actions.replay(group.name, {at: offset(plan.start)}, {at: offset(plan.until)}, {changedRows})
@@ -71,12 +73,12 @@ export const NewReplay = component(({group}) => {
         done: (replay) => outcomes.replayState(group.name, replay),
     },
     fieldRow(
-        Field({label: 'From', value: typed.from, onInput: (from) => set({from}), code: true}),
-        Field({label: 'Until', value: typed.until, onInput: (until) => set({until}), code: true, placeholder: 'Now'})),
+        Field({label: 'From', value: typed.from, onInput: (from) => set({from}), code: true, onEnter}),
+        Field({label: 'Until', value: typed.until, onInput: (until) => set({until}), code: true, placeholder: 'Now', onEnter})),
     h('p.hint', positionForms(preferences.get().utc)),
     plan ? preview(plan) : [
         h('div.actions', button({label: 'Preview', busy, refusal: rangeOf(typed, 0) ? undefined : 'Enter a position first.',
-            onClick: () => run(async () => setLast({of: typed, plan: await planOf(group, typed)}))})),
+            onClick: look})),
         problem(error),
     ],
     hasChanged && Choice({label: 'Rows that have changed', value: way, onChange: (value) => set({way: value}), options: [

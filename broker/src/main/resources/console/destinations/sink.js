@@ -9,6 +9,7 @@ import * as outcomes from '../logic/outcomes.js';
 import {changesOf, textOf, titleOf} from '../logic/sinks.js';
 import {actionForm, confirmButton, dialogButton} from '../ui/action.js';
 import {checkbox, Field, Select, TextArea} from '../ui/form.js';
+import {useGuard} from '../ui/guard.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure, facts, loaded} from '../ui/layout.js';
 import {mono, prose, Time} from '../ui/text.js';
@@ -84,14 +85,16 @@ const skipTriggersOf = (name) => confirmButton({label: 'Set skip_triggers', abou
 });
 
 /** @type {Component<{sink: Api.Sink}>} */
-const Edit = component(({sink: {name, type, settings, stream, accept}}) => {
+const Edit = component(({sink}) => {
+    const {name, type, settings, stream, accept} = sink;
+    const guard = useGuard(queries.sink(name), sink, (stored) => ({...stored.settings, accept: stored.accept}));
     const {accepting, failure} = useRisks(stream, accept);
     const [fields, setFields] = useState(/** @type {Fields} */ ({}));
     return loaded(useQuery(queries.sinkTypes()), (all) => {
         const definitions = definitionsOf(all, type);
         const changes = changesOf(definitions, fields, settings);
         const action = Object.keys(changes).length > 0 ? accepting(actions.updateSink(name, changes, definitions)) : undefined;
-        return actionForm({action, failure, label: 'Save', done: (sink) => outcomes.destinationSaved(sink, 'destination')},
+        return actionForm({action, failure, guard, label: 'Save', done: (saved) => outcomes.destinationSaved(saved, 'destination')},
             sinkFields(definitions, fields, setFields, settings));
     });
 });

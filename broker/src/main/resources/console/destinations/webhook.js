@@ -4,7 +4,7 @@ import * as actions from '../api/actions.js';
 import {useForm, useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {useRisks} from '../consumers/risks.js';
-import {endpointFieldsOf, endpointOf, settingsOf} from '../logic/endpoint.js';
+import {endpointFieldsOf, endpointOf, headerRefusal, settingsOf} from '../logic/endpoint.js';
 import {counted, duration, sentence, shortened} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
 import {actionForm, dialogButton} from '../ui/action.js';
@@ -12,6 +12,7 @@ import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
 import {closeDialog, openDialog} from '../ui/dialog.js';
 import {Field, fieldRow, fieldset} from '../ui/form.js';
+import {useGuard} from '../ui/guard.js';
 import {component, h} from '../ui/h.js';
 import {card, facts, loaded} from '../ui/layout.js';
 import {isolated, mono, prose} from '../ui/text.js';
@@ -38,7 +39,7 @@ export function endpointFields(definitions, {sink, headers}, set, webhook) {
         fieldset('Secret headers', h('div.stack',
             headers.map(({name, value}, index) => fieldRow(
                 Field({label: `Name of header ${index + 1}`, value: name, onInput: (text) => edit(index, {name: text}),
-                    placeholder: 'Authorization', refusal: name.trim() ? undefined : 'Name this header, or delete it.'}),
+                    placeholder: 'Authorization', refusal: headerRefusal(headers, index)}),
                 Field({label: `Value of header ${index + 1}`, type: 'password', value, onInput: (text) => edit(index, {value: text}),
                     placeholder: stored.includes(name) ? 'Unchanged' : '', required: !stored.includes(name)}),
                 button({label: 'Delete', about: `header ${index + 1}`, onClick: () => set({headers: headers.toSpliced(index, 1)})}))),
@@ -62,11 +63,12 @@ export const testRequest = (action) => ConnectionTest({action, label: 'Send a te
 const Edit = component(({webhook}) => {
     const [fields, set] = useForm(endpointFieldsOf(webhook));
     const {accepting, failure} = useRisks(webhook.stream, webhook.accept);
+    const guard = useGuard(queries.webhook(webhook.name), webhook);
     return loaded(useQuery(queries.sinkTypes()), (all) => {
         const definitions = definitionsOf(all, 'webhook');
         const changes = endpointOf(definitions, fields, webhook);
         const action = Object.keys(changes).length > 0 ? accepting(actions.updateWebhook(webhook.name, changes, definitions)) : undefined;
-        return actionForm({action, failure, label: 'Save', done: (saved) => outcomes.destinationSaved(saved, 'endpoint')},
+        return actionForm({action, failure, guard, label: 'Save', done: (saved) => outcomes.destinationSaved(saved, 'endpoint')},
             endpointFields(definitions, fields, set, webhook));
     });
 });

@@ -12,6 +12,7 @@ import {go} from '../shell/router.js';
 import {adminButton, announce} from '../ui/action.js';
 import {equivalent} from '../ui/code.js';
 import {checkbox, Field, fieldRow, fieldset, form, NAME_PATTERN, Select, toggled} from '../ui/form.js';
+import {useGuard} from '../ui/guard.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure, loaded, PageHead, problem} from '../ui/layout.js';
 import {useRunner} from '../ui/runner.js';
@@ -75,7 +76,11 @@ const Editor = component(({stream, choice, edited, stored = []}) => {
     const picker = {offered: offered.current, ticked, onChange: (changed) => set({ticked: changed})};
     const action = edited ? actions.updateDocuments(edited, tree) : actions.createDocuments(name || 'NAME', stream, tree);
     const {busy, error, run} = useRunner();
+    const guard = useGuard(queries.documents(name), useQuery(edited !== undefined && queries.documents(edited)).data);
     async function save() {
+        if (edited) {
+            await guard(action);
+        }
         const saved = /** @type {Api.Created<Api.Documents>} */ (await send(action));
         announce(action, saved.existed ? outcomes.created(saved) : outcomes.documentsState(saved, `${saved.name} is saved.`));
         go(href(['documents', name]));

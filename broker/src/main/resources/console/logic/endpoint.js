@@ -10,6 +10,15 @@ export const endpointFieldsOf = (stored) => ({sink: {}, headers: (stored?.header
 /** A webhook has its settings among its other members. @param {Api.Webhook} [stored] @returns {Api.SinkSettings} */
 export const settingsOf = (stored) => (stored ? {...Object.fromEntries(Object.entries(stored)), secret: true} : {});
 
+/** Why a header cannot be saved under its name. @param {EndpointFields['headers']} headers @param {number} index */
+export function headerRefusal(headers, index) {
+    const names = headers.map(({name}) => name.trim().toLowerCase());
+    if (!names[index]) {
+        return 'Name this header, or delete it.';
+    }
+    return names.indexOf(names[index]) < index ? 'Another header has this name already.' : undefined;
+}
+
 /**
  * A stored header whose value is left empty keeps it, and one that is deleted from the fields becomes null.
  * @param {EndpointFields['headers']} headers @param {string[]} stored

@@ -1,8 +1,10 @@
 // The dialog that changes a source. It sends only what was changed, and the rest stays.
 import * as actions from '../api/actions.js';
 import {useForm} from '../api/hooks.js';
+import * as queries from '../api/queries.js';
 import {actionForm} from '../ui/action.js';
 import {Field, fieldRow, Select} from '../ui/form.js';
+import {useGuard} from '../ui/guard.js';
 import {component} from '../ui/h.js';
 import {notice} from '../ui/layout.js';
 import {toast} from '../ui/toasts.js';
@@ -13,8 +15,9 @@ export const Edit = component(({source}) => {
     const [fields, set] = useForm(before);
     const changed = /** @type {(keyof typeof before)[]} */ (Object.keys(before)).filter((name) => fields[name] !== before[name]);
     const change = Object.fromEntries(changed.map((name) => [name, fields[name]]));
+    const guard = useGuard(queries.source(source.name), source);
     return actionForm({
-        action: changed.length > 0 ? actions.updateSource(source.name, change) : undefined, label: 'Save',
+        action: changed.length > 0 ? actions.updateSource(source.name, change) : undefined, label: 'Save', guard,
         done: ({name}) => `The source ${name} is saved.`, next: ({warnings = []}) => warnings.forEach((text) => toast('info', text)),
     },
     Field({label: 'Connection string', value: fields.url, onInput: (url) => set({url}), required: true, code: true,

@@ -14,12 +14,9 @@ import {useRunner} from '../ui/runner.js';
 import {isolated, prose} from '../ui/text.js';
 import {script, useOtherRole} from './report.js';
 
-/** Enter in a field would send the form around the offer. @param {KeyboardEvent} event */
-const keepForm = (event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && event.preventDefault();
-
 /** @type {Component<{source: string, tables: string[], onClose: () => void}>} */
 export const FullIdentity = component(({source, tables, onClose}) => {
-    const [roleFields, role] = useOtherRole();
+    const [roleFields, role] = useOtherRole(() => run(apply));
     const preview = useQuery(actions.setFullIdentity(source, tables, undefined, true));
     const {busy, error, run} = useRunner();
     /** @param {() => boolean} isShown */
@@ -31,7 +28,7 @@ export const FullIdentity = component(({source, tables, onClose}) => {
         }
         announce(action, outcomes.oldValuesSet(tables, result));
     }
-    return h('div.stack', {onKeyDown: keepForm},
+    return h('div.stack',
         loaded(preview, ({cost, statements}) => [h('p', prose(sentence(cost))), Code({label: 'SQL', text: script(statements)})]),
         roleFields, problem(error),
         h('div.actions', button({label: 'Leave it', onClick: onClose}),

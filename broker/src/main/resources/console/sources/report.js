@@ -19,14 +19,19 @@ const STATUSES = {
     skipped: {tone: 'idle', word: 'Skipped'},
 };
 
-/** The fields for a role with more rights than Penstock's own, and that role once it is named. @returns {[Child, Api.Role | undefined]} */
-export function useOtherRole() {
+/**
+ * The fields for a role with more rights than Penstock's own, and that role once it is named.
+ * @param {() => void} [onEnter] for fields within the form of another action
+ * @returns {[Child, Api.Role | undefined]}
+ */
+export function useOtherRole(onEnter) {
     const [role, set] = useForm({user: '', password: ''});
     const fields = disclosure('Run it as another role',
         h('p.hint', 'For example as the owner of the tables. Penstock uses the role for this request only, and does not store it.'),
         fieldRow(
-            Field({label: 'Role', value: role.user, onInput: (user) => set({user})}),
-            Field({label: 'Password of the role', type: 'password', value: role.password, onInput: (password) => set({password})})));
+            Field({label: 'Role', value: role.user, onInput: (user) => set({user}), required: role.password !== '', onEnter}),
+            Field({label: 'Password of the role', type: 'password', value: role.password, onInput: (password) => set({password}),
+                onEnter})));
     return [fields, role.user ? role : undefined];
 }
 

@@ -1,6 +1,7 @@
 // One timer, with its next rows.
 import * as actions from '../api/actions.js';
 import {useQuery} from '../api/hooks.js';
+import {ApiError, send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {checks} from '../documents/preview.js';
@@ -42,15 +43,25 @@ const summary = (timer) => card({title: 'Definition'}, facts([
     ['Lag', seconds(timer.lag_seconds)],
 ]));
 
+/** A decision applies to all held rows, so more of them need a new question. @param {string} name @param {number} shown */
+const noMoreHeld = (name, shown) => async () => {
+    const {held} = await send(queries.timer(name));
+    if (held > shown) {
+        throw new ApiError(409, 'CONSOLE',
+            `nothing was done, because the timer now holds back ${counted(held, 'row')}. Close this dialog, and decide again`);
+    }
+};
+
 /** @param {Api.Timer} timer */
 const heldRows = ({name, held, held_keys: keys}) => held > 0 && card({title: `${counted(held, 'row')} held back`},
     keys && facts([['The first keys', keys.map((key) => h('div', mono(key)))]]),
     h('div.actions', confirmButton({label: 'Fire the rows'}, {
         question: `Fire ${counted(held, 'row')}?`, consequence: 'The readers get each held row that still matches, however old it is.',
-        action: actions.controlTimer(name, 'fire'), done: outcomes.heldRowsReleased,
+        action: actions.controlTimer(name, 'fire'), done: outcomes.heldRowsReleased, guard: noMoreHeld(name, held),
     }), confirmButton({label: 'Dismiss the rows', look: 'danger'}, {
         question: `Dismiss ${counted(held, 'row')}?`, consequence: 'The held rows never fire for their present times.',
         action: actions.controlTimer(name, 'dismiss'), done: (timer) => `The rows that ${timer.name} still held are dismissed.`,
+        guard: noMoreHeld(name, held),
     })));
 
 /** @param {Api.TimerCheck['next'][number]} row */

@@ -1,4 +1,5 @@
 // Buttons and forms that change something. Each shows its equivalent command, and says why a key may not use it.
+import {useRef} from 'preact/hooks';
 import {refresh} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {me} from '../api/session.js';
@@ -50,9 +51,12 @@ export const actionButton = (props, action, done) => TaskButton({...props, task:
  */
 const TaskForm = component(({action, label, look = 'primary', task, failure = problem, children}) => {
     const {busy, error, run} = useRunner();
+    const isSpent = useRef(false);
+    isSpent.current ||= Boolean(error?.isUndecided && action?.once);
+    const refused = isSpent.current ? 'It could happen twice. Close this dialog, and look whether it has happened.'
+        : action ? undefined : 'Complete the fields first.';
     return form(() => run(task), children, action && equivalent(action), failure(error),
-        h('footer.actions', button({label: 'Cancel', onClick: closeDialog}),
-            button({label, look, busy, refusal: action ? undefined : 'Complete the fields first.'})));
+        h('footer.actions', button({label: 'Cancel', onClick: closeDialog}), button({label, look, busy, refusal: refused})));
 });
 
 /**
@@ -65,12 +69,14 @@ const TaskForm = component(({action, label, look = 'primary', task, failure = pr
  * @param {(result: T) => Statement | Promise<Statement>} props.done returns what to announce
  * @param {(result: T) => void} [props.next] runs after the dialog is closed
  * @param {FailureView} [props.failure] shows a refusal
+ * @param {(action: Api.Action<T>) => Promise<void>} [props.guard] runs first, and throws if the dialog is out of date
  * @param {...Child} fields
  */
-export const actionForm = ({action, label, look, done, next, failure}, ...fields) => TaskForm({
+export const actionForm = ({action, label, look, done, next, failure, guard}, ...fields) => TaskForm({
     action, label, look, failure,
     async task(isShown) {
         if (action) {
+            await guard?.(action);
             const result = await send(action);
             const text = await done(result);
             if (isShown()) {
@@ -83,16 +89,20 @@ export const actionForm = ({action, label, look, done, next, failure}, ...fields
 }, ...fields);
 
 /**
- * For an action that asks first.
  * @template T
- * @param {Button} props
- * @param {{question: string, consequence: Child, action: Api.Action<T>, done: (result: T) => Statement | Promise<Statement>,
- *     next?: (result: T) => void}} confirmation
+ * @typedef {{question: string, consequence: Child, action: Api.Action<T>, done: (result: T) => Statement | Promise<Statement>,
+ *     next?: (result: T) => void, guard?: () => Promise<void>}} Confirmation
  */
-export const confirmButton = (props, {question, consequence, ...rest}) => adminButton({
-    ...props,
-    onClick: () => openDialog(question, actionForm({...rest, label: props.label, look: props.look}, h('p', consequence))),
-});
+
+/** @template T @param {Button} props @param {Confirmation<T>} confirmation */
+const ask = ({label, look}, {question, consequence, ...rest}) =>
+    openDialog(question, actionForm({...rest, label, look}, h('p', consequence)));
+
+/** For an action that asks first. @template T @param {Button} props @param {Confirmation<T>} confirmation */
+export const confirmButton = (props, confirmation) => adminButton({...props, onClick: () => ask(props, confirmation)});
+
+/** For one that must read something before it can ask. @template T @param {Button} props @param {() => Promise<Confirmation<T>>} prepare */
+export const preparedButton = (props, prepare) => TaskButton({...props, task: async () => ask(props, await prepare())});
 
 /** For an action whose dialog has fields. @param {Button} props @param {string} title @param {Child} content */
 export const dialogButton = (props, title, content) => adminButton({...props, onClick: () => openDialog(title, content)});

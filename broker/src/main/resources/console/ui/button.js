@@ -19,12 +19,17 @@ import {toast} from './toasts.js';
 export function button({label, onClick, href, about, look, small, icon: name, busy, refusal}) {
     const shared = {'class': [look, small && 'small'].filter(Boolean).join(' '), 'aria-label': about && `${label} ${about}`};
     if (refusal) {
-        return [h('button.button', {...shared, 'type': 'button', 'aria-disabled': true, 'title': refusal,
-            'onClick': () => toast('info', refusal)},
+        // Enter in a field presses the button that submits. If a form had none, Enter could send it in spite of the refusal.
+        return [h('button.button', {...shared, 'type': onClick || href ? 'button' : 'submit', 'aria-disabled': true, 'title': refusal,
+            'onClick': (event) => {
+                event.preventDefault();
+                toast('info', refusal);
+            }},
             icon('lock'), label), !small && h('span.hint.refusal', refusal)];
     }
     const content = [busy ? h('span.spinner') : name && icon(name), label];
+    // It is in a list like a refused one, so that the same element stays, and keeps the focus.
     return href
         ? h('a.button', {...shared, href}, content)
-        : h('button.button', {...shared, 'type': onClick ? 'button' : 'submit', 'aria-busy': busy, onClick}, content);
+        : [h('button.button', {...shared, 'type': onClick ? 'button' : 'submit', 'aria-busy': busy, onClick}, content)];
 }

@@ -1,0 +1,102 @@
+// An action does what its dialog has shown, whatever happens while the dialog is open or the request is in flight.
+import assert from 'node:assert/strict';
+import {groupWithRows, receive} from './consumers.js';
+import {api, sql, until} from './programs.js';
+import {assertAccessible, confirm, press, sees, tick, type, visit} from './tab.js';
+
+/** @param {Target} demo @param {string} name @param {number} count @param {number} total of its dead letters afterwards */
+async function fail(demo, name, count, total) {
+    await api(demo, 'POST', `groups/${name}/nack`, {receipts: (await receive(demo, name, count)).receipts});
+    await until('the dead letters', async () => (await api(demo, 'GET', `groups/${name}`)).dead_letters === total);
+}
+
+/** @param {Target} demo @param {string} name of the group */
+const addRow = (demo, name) => sql(demo.postgres, `insert into orders (status, note) values ('${name}', 'late')`);
+
+/** The node carries out the next change at this path, but its answer is lost. @param {Tab} tab @param {string} path */
+const loseAnswer = (tab, path) => tab.route(`**/v1/${path}`, async (route) => {
+    if (route.request().method() === 'GET' || route.request().postData()?.includes('dry_run')) {
+        return route.continue();
+    }
+    await route.fetch();
+    return route.abort();
+});
+
+/** Presses Tab until the control has the focus. @param {Tab} tab @param {import('playwright-core').Locator} control */
+const tabTo = (tab, control) => until(`the focus on ${control}`,
+    () => tab.keyboard.press('Tab').then(() => control.evaluate((element) => element === document.activeElement)), 0);
+
+/** @type {Suite} */
+export const confirmed = {
+    async 'should spare the dead letters that die while the dialog is open'(tab, demo) {
+        await groupWithRows(demo, 'bounded', {max_deliveries: 1});
+        await fail(demo, 'bounded', 3, 3);
+        await visit(tab, '#/consumers/bounded?tab=dead-letters');
+        const steps = /** @type {const} */ ([['Delete', 3, /3 dead letters .* deleted/], ['Redrive', 1, /1 dead letter went/]]);
+        for (const [label, shown, done] of steps) {
+            await press(tab, `${label} all`);
+            await sees(tab, `${label} ${shown} dead letter`);
+            await addRow(demo, 'bounded');
+            await fail(demo, 'bounded', 1, shown + 1);
+            await confirm(tab, `${label} all`);
+            await sees(tab, done);
+            assert.equal((await api(demo, 'GET', 'groups/bounded')).dead_letters, 1);
+        }
+        await api(demo, 'DELETE', 'groups/bounded');
+    },
+
+    async 'should not skip the events that arrive after the preview, and not seek twice'(tab, demo) {
+        await groupWithRows(demo, 'skipping');
+        await receive(demo, 'skipping', 3);
+        await visit(tab, '#/consumers/skipping');
+        await press(tab, 'Seek');
+        await tick(tab, /^The end/);
+        await sees(tab.getByRole('dialog'), /--at (latest|0)/);
+        await addRow(demo, 'skipping');
+        await receive(demo, 'skipping', 1);
+        await loseAnswer(tab, 'groups/skipping/seek');
+        await press(tab.getByRole('dialog'), /^(Seek|Skip the events)$/);
+        await sees(tab, 'may or may not have been carried out');
+        await sees(tab, 'It could happen twice.');
+        assert.ok(await tab.evaluate(() => document.activeElement?.matches('dialog [aria-disabled]')), 'the button keeps the focus');
+        await assertAccessible(tab);
+        await tab.unrouteAll();
+        assert.deepEqual((await receive(demo, 'skipping', 1)).notes, ['late']);
+        await api(demo, 'DELETE', 'groups/skipping');
+    },
+
+    async 'should tell of a change by somebody else before it overwrites that'(tab, demo) {
+        await api(demo, 'POST', 'groups', {name: 'shared', filter: {actions: ['truncate']}});
+        await visit(tab, '#/consumers/shared');
+        await press(tab, 'Edit the settings');
+        await type(tab, 'Deliveries before a dead letter', '9');
+        await api(demo, 'PATCH', 'groups/shared', {max_deliveries: 4, max_in_flight: 7});
+        await confirm(tab, 'Save');
+        await sees(tab, 'While you were editing, max_deliveries has changed to 4. So nothing was saved');
+        await assertAccessible(tab);
+        assert.equal((await api(demo, 'GET', 'groups/shared')).max_deliveries, 4);
+        await confirm(tab, 'Save');
+        await sees(tab, 'The settings of shared are saved.');
+        assert.partialDeepStrictEqual(await api(demo, 'GET', 'groups/shared'), {max_deliveries: 9, max_in_flight: 7});
+        await api(demo, 'DELETE', 'groups/shared');
+    },
+
+    async 'should keep what was entered when the answer is lost, with the keyboard alone'(tab, demo) {
+        await api(demo, 'POST', 'groups', {name: 'cut', filter: {actions: ['truncate']}});
+        await visit(tab, '#/consumers/cut');
+        const edit = tab.getByRole('button', {name: 'Edit the settings'});
+        await tabTo(tab, edit);
+        await tab.keyboard.press('Enter');
+        await tabTo(tab, tab.getByLabel('Limit in flight'));
+        await tab.keyboard.type('12');
+        await loseAnswer(tab, 'groups/cut');
+        await tab.keyboard.press('Enter');
+        await sees(tab, 'may or may not have been carried out');
+        await tab.unrouteAll();
+        await tab.keyboard.press('Enter');
+        await sees(tab, 'The settings of cut are saved.');
+        await edit.and(tab.locator(':focus')).waitFor();
+        assert.equal((await api(demo, 'GET', 'groups/cut')).max_in_flight, 12);
+        await api(demo, 'DELETE', 'groups/cut');
+    },
+};
