@@ -1175,6 +1175,12 @@ paths:
           - asc
           - desc
         required: false
+      - name: total
+        in: query
+        description: Includes `total` and `last_died_at`. The default is `false`.
+        schema:
+          type: boolean
+        required: false
       - name: preview
         in: query
         description: Cuts the longest values of an event whose row has more than this many bytes.
@@ -1233,6 +1239,13 @@ paths:
           format: int32
           minimum: 1
           maximum: 10000
+        required: false
+      - name: died_until
+        in: query
+        description: "Spares the dead letters that have died after this time, such as `last_died_at` of the list."
+        schema:
+          type: string
+          format: date-time
         required: false
       responses:
         "200":
@@ -8954,6 +8967,14 @@ components:
           - "null"
           pattern: "^[0-9]{16,19}$"
           description: "Where the next request starts, or null at the end."
+        total:
+          type: integer
+          format: int64
+          description: "The number of all dead letters of the group, whatever the search."
+        last_died_at:
+          type: string
+          format: date-time
+          description: When the last of those in `total` died. It is not present if there is none.
       required:
       - dead_letters
       - next
@@ -13888,6 +13909,10 @@ components:
           minimum: 1
           maximum: 10000
           description: Dead letters a second. This request redrives those of one second.
+        died_until:
+          type: string
+          format: date-time
+          description: "Spares the dead letters that have died after this time, such as `last_died_at` of the list."
       additionalProperties: false
     Redriven:
       type: object

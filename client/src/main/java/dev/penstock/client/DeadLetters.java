@@ -290,7 +290,7 @@ public final class DeadLetters {
     public Changed purge(@Nullable String offset, int max) {
         String path =
                 groupPath + "/dead-letters?max=" + max + (offset == null ? "" : "&offset=" + Requests.encoded(offset))
-                + (diedUntil == null ? "" : "&died_until=" + Requests.encoded(diedUntil.toString()));
+                        + (diedUntil == null ? "" : "&died_until=" + Requests.encoded(diedUntil.toString()));
         return requests.call("DELETE", path, null, false, Changed.class);
     }
 

@@ -74,9 +74,11 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
                     + planned.from() + " to " + planned.to() + ": " + effect(planned)
                     + matching(planned).map(text -> "; " + text).orElse("")
                     + end(planned).map(text -> "; " + text).orElse(""));
-            // Events that arrive while the person reads the question are not skipped. No offset may lie beyond the group's end.
+            // Events that arrive while the person reads the question are not skipped. No offset may lie beyond the
+            // group's end.
             String end = planned.until();
-            if (position.equals(StartAt.latest()) && (end == null || planned.to().compareTo(end) <= 0)) {
+            if (position.equals(StartAt.latest())
+                    && (end == null || planned.to().compareTo(end) <= 0)) {
                 seek = seek(StartAt.at(planned.to()), last);
             }
         }

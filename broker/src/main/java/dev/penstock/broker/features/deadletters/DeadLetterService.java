@@ -156,8 +156,7 @@ public final class DeadLetterService {
             }
             long last = rows.getFirst().deadLetteredWallMillis();
             long from = 0;
-            while (!isOver(until)
-                    && !(rows = view.deadLetters().kept(group, from, MAX_LISTED)).isEmpty()) {
+            while (!isOver(until) && !(rows = view.deadLetters().kept(group, from, MAX_LISTED)).isEmpty()) {
                 for (DeadLetter deadLetter : rows) {
                     last = Math.max(last, deadLetter.deadLetteredWallMillis());
                 }

@@ -214,7 +214,11 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
                     .map(listed -> shown(listed, wanted.preview()))
                     .toList();
             Optional<Total> total = wanted.total() ? Optional.of(deadLetters.total(wanted.group())) : Optional.empty();
-            return Reply.ok(new DeadLetterPage(found, Codecs.Offset.orNull(page.next()), total.map(Total::count), total.flatMap(Total::lastDiedAt)))
+            return Reply.ok(new DeadLetterPage(
+                            found,
+                            Codecs.Offset.orNull(page.next()),
+                            total.map(Total::count),
+                            total.flatMap(Total::lastDiedAt)))
                     .withLogIndex(page.logIndex());
         });
     }
@@ -272,7 +276,7 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
                 request.deadLetters().stream().map(OffsetInput::parse).toList(),
                 request.offset(),
                 Math.min(request.max(), request.rate().orElse(MAX_CHANGED)),
- request.diedUntil().orElse(Instant.MAX));
+                request.diedUntil().orElse(Instant.MAX));
         boolean paced = request.rate().isPresent();
         return deadLetters.redrive(selection).thenApply(changed -> Redriven.reply(changed, paced));
     }
@@ -283,7 +287,13 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
 
     private CompletableFuture<Reply<Dropped>> drop(DropQuery query, List<Long> numbers) {
         return deadLetters
-                .drop(new Selection(query.group(), EventFilter.ALL, numbers, query.offset(), query.max(), query.diedUntil().orElse(Instant.MAX)))
+                .drop(new Selection(
+                        query.group(),
+                        EventFilter.ALL,
+                        numbers,
+                        query.offset(),
+                        query.max(),
+                        query.diedUntil().orElse(Instant.MAX)))
                 .thenApply(changed -> Reply.ok(new Dropped(changed.changed(), Codecs.Offset.orNull(changed.next())))
                         .withLogIndex(changed.logIndex()));
     }

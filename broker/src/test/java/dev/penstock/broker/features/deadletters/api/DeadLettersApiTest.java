@@ -133,7 +133,8 @@ class DeadLettersApiTest extends OnTestNode {
 
         assertThat(call("DELETE", LETTERS + "?died_until=" + counted, "").text())
                 .isEqualTo("{\"dropped\":2,\"next\":null}");
-        assertThat(call("POST", "/v1/groups/orders/redrive", "{\"died_until\":\"" + counted + "\"}").text())
+        assertThat(call("POST", "/v1/groups/orders/redrive", "{\"died_until\":\"" + counted + "\"}")
+                        .text())
                 .startsWith("{\"redriven\":0,");
         assertThat(deadLetters()).isEqualTo(2);
     }
