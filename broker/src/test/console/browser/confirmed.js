@@ -1,8 +1,8 @@
 // An action does what its dialog has shown, whatever happens while the dialog is open or the request is in flight.
 import assert from 'node:assert/strict';
 import {groupWithRows, receive} from './consumers.js';
-import {api, sql, until} from './programs.js';
-import {assertAccessible, confirm, press, sees, tick, type, visit} from './tab.js';
+import {api, PATIENCE_MILLIS, sql, until} from './programs.js';
+import {assertAccessible, confirm, press, sees, signIn, tick, type, visit} from './tab.js';
 
 /** @param {Target} demo @param {string} name @param {number} count @param {number} total of its dead letters afterwards */
 async function fail(demo, name, count, total) {
@@ -51,7 +51,7 @@ export const confirmed = {
         await visit(tab, '#/consumers/skipping');
         await press(tab, 'Seek');
         await tick(tab, /^The end/);
-        await sees(tab.getByRole('dialog'), /--at (latest|0)/);
+        await sees(tab.getByRole('dialog'), /--at (latest|\d+)$/);
         await addRow(demo, 'skipping');
         await receive(demo, 'skipping', 1);
         await loseAnswer(tab, 'groups/skipping/seek');
@@ -98,5 +98,26 @@ export const confirmed = {
         await edit.and(tab.locator(':focus')).waitFor();
         assert.equal((await api(demo, 'GET', 'groups/cut')).max_in_flight, 12);
         await api(demo, 'DELETE', 'groups/cut');
+    },
+
+    async 'should stop waiting for an answer, and not rotate a secret twice'(shared, demo, context) {
+        await api(demo, 'POST', 'keys', {id: 'unanswered', scopes: ['monitor']});
+        // A tab keeps a clock that was installed, so this one is not shared.
+        const tab = await shared.context().browser()?.newPage() ?? assert.fail('the tab has no browser');
+        context.after(() => tab.close());
+        tab.setDefaultTimeout(PATIENCE_MILLIS);
+        await tab.clock.install();
+        await signIn(tab, demo);
+        await visit(tab, '#/keys');
+        await press(tab, 'Rotate unanswered');
+        await type(tab, 'Overlap', '3h');
+        await tab.route('**/v1/keys/unanswered/rotate', () => undefined);
+        await confirm(tab, 'Rotate');
+        await sees(tab, 'The console waits for up to 2 minutes.');
+        await tab.clock.fastForward('02:00');
+        await sees(tab, 'may or may not have been carried out');
+        await sees(tab, 'It could happen twice.');
+        assert.equal(await tab.getByLabel('Overlap').inputValue(), '3h');
+        await api(demo, 'DELETE', 'keys/unanswered');
     },
 };

@@ -45,7 +45,7 @@ export const forms = {
         await confirm(tab, 'Delete header 2');
         await confirm(tab, 'Save');
         await tab.getByRole('dialog').waitFor({state: 'hidden'});
-        assert.deepEqual((await api(demo, 'GET', 'webhooks/renamed')).headers, ['X-New']);
+        assert.deepEqual((await api(demo, 'GET', 'webhooks/renamed')).headers, ['x-new']);
         await api(demo, 'DELETE', 'webhooks/renamed');
     },
 

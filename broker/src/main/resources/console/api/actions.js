@@ -15,8 +15,11 @@ const post = (segments, command, body) => request('POST', segments, command, bod
 /** @param {(string | number)[]} segments @param {string[]} command @param {object} body */
 const create = (segments, command, body) => ({...post(segments, command, body), creates: true});
 
-/** @param {ReturnType<typeof request>} action */
-const once = (action) => ({...action, once: true});
+/** @param {ReturnType<typeof request>} action @param {number} [timeoutMillis] */
+const once = (action, timeoutMillis) => ({...action, once: true, timeoutMillis});
+
+/** To plan a replay, a node reads its whole range. */
+const PLAN_MILLIS = 30 * 60_000;
 
 /** @param {Api.Filter} [filter] */
 const filterOptions = (filter) => ({table: filter?.tables, action: filter?.actions, where: filter?.where});
@@ -250,7 +253,7 @@ export const seek = (group, to, {dryRun, noEnd} = {}) => once(post(['groups', gr
 export const replay = (group, start, until, {dryRun, changedRows} = {}) => once(post(['groups', group, 'replays'],
     words('replay', [group],
         {'at': positionWord(start), 'until': positionWord(until), 'changed-rows': changedRows, 'dry-run': dryRun, 'no-wait': !dryRun}),
-    {start, until, changed_rows: changedRows, dry_run: dryRun}));
+    {start, until, changed_rows: changedRows, dry_run: dryRun}), PLAN_MILLIS);
 
 /** @type {(group: string, id: number) => Api.Action<Api.Replay>} */
 export const cancelReplay = (group, id) => request('DELETE', ['groups', group, 'replays', id], words('replay', [group], {cancel: true}));
@@ -311,14 +314,14 @@ export const updateWebhook = (webhook, endpoint, definitions) => ({
 
 /** @type {(webhook: string, overlap: string) => Api.Action<Api.Webhook>} */
 export const rotateSecret = (webhook, overlap) =>
-    post(['webhooks', webhook, 'rotate-secret'], words('webhooks rotate-secret', [webhook], {overlap}), {overlap});
+    once(post(['webhooks', webhook, 'rotate-secret'], words('webhooks rotate-secret', [webhook], {overlap}), {overlap}));
 
 /** @type {(id: string, scopes: string[]) => Api.Action<Api.IssuedKey>} */
 export const createKey = (id, scopes) =>
     post(['keys'], words('keys create', id ? [id] : [], {scope: scopes}), {id: id || undefined, scopes});
 
 /** @type {(id: string, overlap: string) => Api.Action<Api.IssuedKey>} */
-export const rotateKey = (id, overlap) => post(['keys', id, 'rotate'], words('keys rotate', [id], {overlap}), {overlap});
+export const rotateKey = (id, overlap) => once(post(['keys', id, 'rotate'], words('keys rotate', [id], {overlap}), {overlap}));
 
 /** @type {(id: string) => Api.Action<unknown>} */
 export const revokeKey = (id) => request('DELETE', ['keys', id], words('keys revoke', [id]));

@@ -4,6 +4,12 @@ import {base, session, signOut} from './session.js';
 /** A frozen node accepts connections and never answers. A read waits up to five seconds for a leader. */
 const READ_TIMEOUT_MILLIS = 15_000;
 
+/** An action may work in Postgres or at a destination, for which a node allows up to 90 seconds. */
+const ACTION_TIMEOUT_MILLIS = 120_000;
+
+/** @param {Api.Query<unknown> | Api.Action<unknown>} request */
+export const timeoutOf = (request) => ('method' in request ? request.timeoutMillis ?? ACTION_TIMEOUT_MILLIS : READ_TIMEOUT_MILLIS);
+
 export class ApiError extends Error {
     /** @param {number} status 0 if no node answered @param {string} code @param {string} detail @param {Api.RefusedRisk[]} [risks] */
     constructor(status, code, detail, risks = []) {
@@ -69,8 +75,8 @@ async function exchange({method = 'GET', path, headers, body}, read, {signal, to
  * @param {{signal?: AbortSignal, token?: string, timeoutMillis?: number}} [options]
  * @returns {Promise<T>}
  */
-export function send(request, {signal, token, timeoutMillis = 'method' in request ? undefined : READ_TIMEOUT_MILLIS} = {}) {
-    const signals = [signal ?? [], timeoutMillis ? AbortSignal.timeout(timeoutMillis) : []].flat();
+export function send(request, {signal, token, timeoutMillis = timeoutOf(request)} = {}) {
+    const signals = [signal ?? [], AbortSignal.timeout(timeoutMillis)].flat();
     return exchange(request, async (response) => {
         const text = await response.text();
         const result = text === '' ? {} : request.rows ? parse(text) : JSON.parse(text);

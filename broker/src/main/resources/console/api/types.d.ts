@@ -11,7 +11,7 @@ declare namespace Api {
      */
     interface Action<T> {
         method: string; path: string; headers?: Record<string, string>; body?: object; shown?: object; rows?: boolean;
-        once?: boolean; program?: string; command: string[]; creates?: boolean; response?: T;
+        once?: boolean; timeoutMillis?: number; program?: string; command: string[]; creates?: boolean; response?: T;
     }
     /** The response to an action that `creates`. A repeated creation succeeds too, and only its status tells the two apart. */
     type Created<T> = T & {existed?: boolean};

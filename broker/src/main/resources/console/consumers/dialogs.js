@@ -119,8 +119,7 @@ const filterEffects = (group, filter) => [
 export const Settings = component(({group}) => {
     const before = {
         filter: group.filter, mode: group.mode, retention: group.retention, timeout: group.visibility_timeout,
-        most: String(group.max_deliveries || ''), removes: String(group.remove_unmatched ?? ''),
-        ...limitsOf(group),
+        most: String(group.max_deliveries || ''), removes: String(group.remove_unmatched ?? ''), ...limitsOf(group),
     };
     const [fields, set] = useForm({...before, shape: fieldsOf(group.transform)});
     const published = useTables(group.stream) ?? [];

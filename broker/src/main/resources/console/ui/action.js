@@ -1,7 +1,7 @@
 // Buttons and forms that change something. Each shows its equivalent command, and says why a key may not use it.
 import {useRef} from 'preact/hooks';
-import {refresh} from '../api/hooks.js';
-import {send} from '../api/http.js';
+import {refresh, useSettled} from '../api/hooks.js';
+import {send, timeoutOf} from '../api/http.js';
 import {me} from '../api/session.js';
 import {refusal} from '../logic/scopes.js';
 import {commandLine} from '../logic/shell.js';
@@ -10,12 +10,14 @@ import {Code, equivalent} from './code.js';
 import {closeDialog, openDialog} from './dialog.js';
 import {form} from './form.js';
 import {component, h} from './h.js';
-import {problem} from './layout.js';
+import {problem, working} from './layout.js';
 import {announceFailure, useRunner} from './runner.js';
 import {toast} from './toasts.js';
 
 /** @typedef {import('./button.js').Button} Button */
 /** @typedef {import('../logic/outcomes.js').Statement} Statement */
+
+const SLOW_MILLIS = 3000;
 
 /** @param {Button} props */
 export const adminButton = (props) => button({...props, refusal: refusal(me(), ['admin']) ?? props.refusal});
@@ -55,7 +57,9 @@ const TaskForm = component(({action, label, look = 'primary', task, failure = pr
     isSpent.current ||= Boolean(error?.isUndecided && action?.once);
     const refused = isSpent.current ? 'It could happen twice. Close this dialog, and look whether it has happened.'
         : action ? undefined : 'Complete the fields first.';
+    const isSlow = useSettled(busy, SLOW_MILLIS) && busy;
     return form(() => run(task), children, action && equivalent(action), failure(error),
+        isSlow && action && working(`No answer has arrived yet. The console waits for up to ${timeoutOf(action) / 60_000} minutes.`),
         h('footer.actions', button({label: 'Cancel', onClick: closeDialog}), button({label, look, busy, refusal: refused})));
 });
 

@@ -19,7 +19,8 @@ export function useGuard(query, shown, settingsOf = (stored) => stored) {
     const seen = useRef(/** @type {object | undefined} */ (undefined));
     seen.current ??= shown && settingsOf(shown);
     return async (/** @type {Api.Action<unknown>} */ {body = {}}) => {
-        const present = settingsOf(await send(query));
+        const present = settingsOf(await send(query).catch((/** @type {ApiError} */ {status, message}) =>
+            Promise.reject(new ApiError(status, 'CONSOLE', `your changes were not sent now, because ${message}`))));
         const changes = overwritten(seen.current ?? present, present, body);
         if (changes.length > 0) {
             seen.current = {...seen.current, ...Object.fromEntries(changes)};
