@@ -155,12 +155,12 @@ public final class DeadLetterService {
                 return new Total(0, Optional.empty());
             }
             long last = rows.getFirst().deadLetteredWallMillis();
-            long from = 0;
-            while (!isOver(until) && !(rows = view.deadLetters().kept(group, from, MAX_LISTED)).isEmpty()) {
+            rows = view.deadLetters().kept(group, 0, MAX_LISTED);
+            while (!rows.isEmpty() && !isOver(until)) {
                 for (DeadLetter deadLetter : rows) {
                     last = Math.max(last, deadLetter.deadLetteredWallMillis());
                 }
-                from = rows.getLast().number() + 1;
+                rows = view.deadLetters().kept(group, rows.getLast().number() + 1, MAX_LISTED);
             }
             return new Total(group.deadLetters(), Optional.of(Instant.ofEpochMilli(last)));
         }

@@ -55,7 +55,7 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
     private static final String ALL = "/v1/groups/{group}/dead-letters";
     private static final String ONE = ALL + "/{dead_letter}";
     static final String FROM = "The number to start at, such as `next` of the previous response.";
-    private static final String DIED_UNTIL =
+    static final String DIED_UNTIL =
             "Spares the dead letters that have died after this time, such as `last_died_at` of the list.";
 
     record ListQuery(
