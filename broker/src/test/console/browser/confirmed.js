@@ -71,8 +71,9 @@ export const confirmed = {
         await press(tab, 'Edit the settings');
         await type(tab, 'Deliveries before a dead letter', '9');
         await api(demo, 'PATCH', 'groups/shared', {max_deliveries: 4, max_in_flight: 7});
-        await confirm(tab, 'Save');
-        await sees(tab, 'While you were editing, max_deliveries has changed to 4. So nothing was saved');
+        await tab.keyboard.press('Enter');
+        const message = tab.getByText('While you were editing, max_deliveries has changed to 4. So nothing was saved');
+        await until('the message in sight', () => message.evaluate((element) => element.getBoundingClientRect().bottom < innerHeight));
         await assertAccessible(tab);
         assert.equal((await api(demo, 'GET', 'groups/shared')).max_deliveries, 4);
         await confirm(tab, 'Save');

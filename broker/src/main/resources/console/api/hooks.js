@@ -49,7 +49,7 @@ export function useQuery(request, {everyMillis, timeoutMillis, keep = false} = {
     const changed = useStore(changes);
     useTask(async (signal) => {
         while (request && !signal.aborted) {
-            const outcome = await send(request, {signal, timeoutMillis})
+            const outcome = await send(request, {signal, timeoutMillis, onlyReads: true})
                 .then((data) => ({data, error: undefined}), (thrown) => ({data: undefined, error: asApiError(thrown)}));
             if (signal.aborted) {
                 return;

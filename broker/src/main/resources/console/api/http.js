@@ -46,10 +46,10 @@ async function problemOf(response, doubt) {
  * @template T
  * @param {{method?: string, path: string, headers?: Record<string, string>, body?: object}} request
  * @param {(response: Response) => Promise<T>} read
- * @param {{signal?: AbortSignal, token?: string}} options `token` replaces the key of the session
+ * @param {{signal?: AbortSignal, token?: string, onlyReads?: boolean}} options `token` replaces the key of the session
  */
-async function exchange({method = 'GET', path, headers, body}, read, {signal, token = session.get().token}) {
-    const doubt = method === 'GET' ? '' : ', so the request may or may not have been carried out';
+async function exchange({method = 'GET', path, headers, body}, read, {signal, token = session.get().token, onlyReads = method === 'GET'}) {
+    const doubt = onlyReads ? '' : ', so the request may or may not have been carried out';
     try {
         const response = await fetch(`${base}/${path}`, {
             method, signal, body: body && JSON.stringify(body), cache: 'no-store', credentials: 'same-origin',
@@ -72,16 +72,16 @@ async function exchange({method = 'GET', path, headers, body}, read, {signal, to
 /**
  * @template T
  * @param {Api.Query<T> | Api.Action<T>} request
- * @param {{signal?: AbortSignal, token?: string, timeoutMillis?: number}} [options]
+ * @param {{signal?: AbortSignal, token?: string, onlyReads?: boolean, timeoutMillis?: number}} [options]
  * @returns {Promise<T>}
  */
-export function send(request, {signal, token, timeoutMillis = timeoutOf(request)} = {}) {
+export function send(request, {signal, token, onlyReads, timeoutMillis = timeoutOf(request)} = {}) {
     const signals = [signal ?? [], AbortSignal.timeout(timeoutMillis)].flat();
     return exchange(request, async (response) => {
         const text = await response.text();
         const result = text === '' ? {} : request.rows ? parse(text) : JSON.parse(text);
         return 'creates' in request ? {...result, existed: response.status === 200} : result;
-    }, {signal: AbortSignal.any(signals), token});
+    }, {signal: AbortSignal.any(signals), token, onlyReads});
 }
 
 /** Saves a response as a file, without parsing it. @param {Api.Query<unknown>} query @param {string} name */

@@ -23,6 +23,7 @@ export function button({label, onClick, href, about, look, small, icon: name, bu
         return [h('button.button', {...shared, 'type': onClick || href ? 'button' : 'submit', 'aria-disabled': true, 'title': refusal,
             'onClick': (event) => {
                 event.preventDefault();
+                event.currentTarget.scrollIntoView({block: 'nearest'});
                 toast('info', refusal);
             }},
             icon('lock'), label), !small && h('span.hint.refusal', refusal)];

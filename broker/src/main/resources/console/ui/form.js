@@ -12,12 +12,18 @@ function unfoldAround({target}) {
     }
 }
 
-/** @param {() => void} onSubmit @param {...Child} content */
+/**
+ * A form shows its progress and its failure at its button, which may be out of sight for somebody who presses Enter in a field.
+ * @param {() => void | Promise<void>} onSubmit @param {...Child} content
+ */
 export const form = (onSubmit, ...content) => h('form.stack', {
     onInvalidCapture: unfoldAround,
-    onSubmit: (event) => {
+    onSubmit: async (event) => {
+        const reveal = () => requestAnimationFrame(() => event.submitter?.scrollIntoView({block: 'nearest'}));
         event.preventDefault();
-        onSubmit();
+        reveal();
+        await onSubmit();
+        reveal();
     },
 }, ...content);
 
