@@ -113,7 +113,7 @@ const Events = component(({route, stream}) => {
     const halted = notLive(stream, cluster, Boolean(lostAt ?? state.error));
     const head = h('div.list-head', search.live
         ? [halted ? mark(halted) : h('span.live', h('span.running', 'Live'), h('span.held', 'Held while you point at the list')),
-            button({label: 'Pause', icon: 'pause', small: true, href: at({until: top})})]
+            button({label: 'Pause the list', icon: 'pause', small: true, href: at({until: top})})]
         : [h('span.muted', 'The list is paused'), button({label: 'Follow the newest', icon: 'play', small: true, href: at({})})]);
     return h('div.stack', {ref: box}, card({flush: true}, head, loaded(state, (listing) => {
         const {events, from, to, earliest, end} = listing;

@@ -92,7 +92,7 @@ const Fate = component(({group, at, onDone}) => {
     const fate = data?.groups[0];
     const proof = fate?.state === 'settled' && (fate.doubt ? USUAL_DOUBTS.includes(fate.doubt_code ?? '') && fate.doubt : ACKNOWLEDGED);
     useLayoutEffect(() => void (proof && onDone(proof)), [proof]);
-    return fate ? [badge(fateStatus(fate)), fate.doubt && !proof && h('span.hint', fate.doubt),
+    return fate ? [badge(fateStatus(fate)), fate.doubt && !proof && h('span.hint.doubt', fate.doubt),
         fate.last_error && h('span.error', isolated(shortened(fate.last_error, 160)))] : UNKNOWN;
 });
 
