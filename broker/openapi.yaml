@@ -218,6 +218,8 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/groups/{group}:
@@ -4027,6 +4029,50 @@ paths:
           $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sources/{source}/include-columns:
+    post:
+      operationId: includeColumns
+      tags:
+      - sources
+      summary: Publish columns that the publication leaves out.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: source
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        required: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/IncludeColumnsRequest"
+      responses:
+        "200":
+          description: The statements and their effect.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/IncludedColumns"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/sources/{source}/backfills:
     post:
       operationId: startBackfill
@@ -7329,6 +7375,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    Problem.SOURCE_CONFLICT:
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED:
       description: The cluster has no leader at the moment (`NO_LEADER`). The request may or may not have been applied (`OUTCOME_UNKNOWN`). The node is overloaded (`OVERLOADED`).
       headers:
@@ -7429,12 +7481,6 @@ components:
           description: The seconds to wait before the request is repeated.
           schema:
             type: string
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem.SOURCE_CONFLICT:
-      description: The state of the source does not allow this (`SOURCE_CONFLICT`).
       content:
         application/problem+json:
           schema:
@@ -8203,7 +8249,7 @@ components:
           items:
             type: object
             additionalProperties: true
-          description: "Only when a pattern is started: the backfill of each table. The other members describe the first."
+          description: "Only when a pattern or several partitions are started: the backfill of each table. The other members describe the first."
         withheld:
           type: array
           items:
@@ -8531,6 +8577,9 @@ components:
         in_step:
           type: boolean
           description: Whether the node follows the leader closely enough to count for the majority.
+        cannot_lead:
+          type: string
+          description: "Why a transfer of the leadership to this node is refused, although it is in step."
         lag_entries:
           type:
           - integer
@@ -8828,10 +8877,14 @@ components:
           type: string
         nullable:
           type: boolean
+        excluded:
+          type: boolean
+          description: "True if the publication lists the table's columns without this one, which is not generated."
       required:
       - name
       - type
       - nullable
+      - excluded
     DatabaseTable:
       type: object
       properties:
@@ -9064,6 +9117,11 @@ components:
           items:
             type: string
           description: "What the checks have found, in the response to a change."
+        readers:
+          type: array
+          items:
+            type: string
+          description: "The groups, webhooks and sinks that read it, in the response to a request for it alone."
         withheld:
           type: array
           items:
@@ -9483,6 +9541,11 @@ components:
           items:
             type: string
           description: "What the checks have found, in the response to a change."
+        readers:
+          type: array
+          items:
+            type: string
+          description: "The groups, webhooks and sinks that read it, in the response to a request for it alone."
         withheld:
           type: array
           items:
@@ -10747,6 +10810,45 @@ components:
       - table
       - attempts
       - since
+    IncludeColumnsRequest:
+      type: object
+      properties:
+        table:
+          type: string
+          description: As `schema.table`.
+        columns:
+          type: array
+          items:
+            type: string
+          minItems: 1
+          maxItems: 1600
+        as:
+          $ref: "#/components/schemas/OtherRole"
+        dry_run:
+          type: boolean
+          description: "Return the statements, and run none. The default is `false`."
+      required:
+      - table
+      - columns
+      additionalProperties: false
+    IncludedColumns:
+      type: object
+      properties:
+        statements:
+          type: array
+          items:
+            type: string
+          description: There are none if the columns were published.
+        applied:
+          type: boolean
+          description: False after a dry run.
+        cost:
+          type: string
+          description: Sentences for people.
+      required:
+      - statements
+      - applied
+      - cost
     IssuedKey:
       type: object
       properties:

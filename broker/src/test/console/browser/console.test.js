@@ -12,6 +12,7 @@ import {documents} from './documents.js';
 import {events} from './events.js';
 import {forms} from './forms.js';
 import {api, demoInfo, DIRECTORY, PORT, startDemo, startNode, stopDemo} from './programs.js';
+import {refusals} from './refusals.js';
 import {results} from './results.js';
 import {snippets} from './snippets.js';
 import {launch, signIn, stage} from './tab.js';
@@ -58,6 +59,7 @@ describe('the console', {concurrency: 2}, () => {
         inOneTab(async () => demo, {
             'with other keys': access, 'with groups': consumers, 'with programs to copy': snippets, 'with documents': documents,
             'with forms': forms, 'with changes beside a dialog': confirmed,
+            'with actions that would fail': refusals,
             'without backups': noBackups, 'with events': events, 'with a cluster that changes': cluster,
         });
     });

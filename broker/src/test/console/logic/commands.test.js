@@ -30,7 +30,7 @@ const EXAMPLES = [
     actions.fixDatabase(database, [MOVE_SLOT], role), actions.checkDatabase(database), actions.listTables(database),
     actions.addSource(database), actions.checkSource('crm'), actions.addTable('crm', 'public.c', role),
     actions.fixSource('crm', ['GRANT SELECT ON "public"."c" TO "me"'], role), actions.setFullIdentity('crm', ['public.a'], role),
-    actions.excludeColumn('crm', 'public.c', 'pin', role),
+    actions.excludeColumn('crm', 'public.c', 'pin', role), actions.includeColumn('crm', 'public.c', 'pin', role),
     actions.createGroup({...consumer, paced_backfill: false, start: 'earliest', visibility_timeout: '1m'}),
     actions.controlSource('crm', 'pause'), actions.startBackfill('crm', 'public.a', 'billing'),
     .../** @type {const} */ (['pause', 'resume', 'cancel']).map((verb) => actions.controlBackfill(backfill, verb)),
@@ -71,6 +71,7 @@ const EXAMPLES = [
     actions.createKey('app', ['consume:a-*', 'view']), actions.rotateKey('app', '12h'), actions.revokeKey('app'),
     actions.retain('crm', null), actions.retain('crm', {disk_share: 70, time: '7d', bytes: '20GiB', hold_bytes: '50GiB'}),
     actions.updateSource('crm', {url: database.url, password: SECRET, bigint: 'text'}), actions.deleteSource('crm', true),
+    actions.deleteGroup(/** @type {Api.Group} */ ({name: 'mail', delivery: 'pulse'})), actions.deleteStream('crm'),
     actions.startBackupsOver(), actions.finalizeUpgrade(), actions.transferLeadership('n2'),
 ];
 

@@ -56,13 +56,15 @@ const NewKey = component(() => {
         ])));
 });
 
-/** @type {Component<{id: string}>} */
-const Rotate = component(({id}) => {
+/** @type {Component<{id: string, rotating: boolean}>} */
+const Rotate = component(({id, rotating}) => {
     const [overlap, setOverlap] = useState('12h');
-    return actionForm({action: actions.rotateKey(id, overlap), label: 'Rotate', next: showSecret,
+    const obstacle = rotating && /[1-9]/.test(overlap)
+        ? 'The overlap of the last rotation still runs. Wait for its end, or enter 0s to end both secrets now.' : undefined;
+    return actionForm({action: actions.rotateKey(id, overlap), obstacle, label: 'Rotate', next: showSecret,
         done: (key) => `${key.id} has a new secret.`},
         Field({label: 'Overlap', value: overlap, onInput: setOverlap, required: true,
-            hint: 'The present secret works for this much longer. A secret from before an earlier rotation ends at once.'}));
+            hint: 'The present secret works for this much longer.'}));
 });
 
 /** @param {Api.Key} key */
@@ -71,7 +73,8 @@ function buttons({id, origin, state}) {
         return muted('Set in penstock.yaml');
     }
     return state !== 'revoked' && [
-        dialogButton({label: 'Rotate', about: id, small: true}, `Rotate the secret of ${id}?`, Rotate({id})),
+        dialogButton({label: 'Rotate', about: id, small: true}, `Rotate the secret of ${id}?`,
+            Rotate({id, rotating: state === 'rotating'})),
         confirmButton({label: 'Revoke', about: id, small: true, look: 'danger'}, {
             question: `Revoke the key ${id}?`, action: actions.revokeKey(id), done: () => `${id} is revoked.`,
             consequence: `Every program that uses it is refused at once${id === me().id ? ', and so is this console' : ''}. `

@@ -97,6 +97,14 @@ export const excludeColumn = (source, table, column, as, dryRun) => ({
     shown: {table, columns: [column], as: maskedRole(as), dry_run: dryRun},
 });
 
+/** @type {typeof excludeColumn} */
+export const includeColumn = (source, table, column, as, dryRun) => ({
+    ...post(['sources', source, 'include-columns'],
+        words('sources include-column', [source], {table, column, 'as': as?.user, 'dry-run': dryRun}),
+        {table, columns: [column], as, dry_run: dryRun}),
+    shown: {table, columns: [column], as: maskedRole(as), dry_run: dryRun},
+});
+
 /** @type {(source: string, tables?: string[]) => Api.Action<Api.Report>} */
 export const checkSource = (source, tables) =>
     post(['sources', source, 'check'], words('sources check', [source], {table: tables}), {tables});
@@ -133,7 +141,10 @@ export const retain = (stream, retention) => request('PATCH', ['streams', stream
     'unlimited': retention === null,
 }), {retention});
 
-/** @type {(stream: string, table: string) => Api.Action<{recipients: Api.Recipients}>} */
+/** @type {(stream: string) => Api.Action<unknown>} */
+export const deleteStream = (stream) => request('DELETE', ['streams', stream], words('streams delete', [stream], {yes: true}));
+
+/** @type {(stream: string, table: string) => Api.Action<{tables: string[], recipients: Api.Recipients}>} */
 export const previewBackfill = (stream, table) => post(['backfills', 'preview'], [], {stream, table});
 
 /** @type {(source: string, table: string, group?: string) => Api.Action<Api.Created<Api.Backfill>>} */

@@ -15,8 +15,9 @@ import {badge, isolated, mark, mono, Time} from '../ui/text.js';
 import {happeningList} from './nodes.js';
 
 /** @param {Api.Node} node */
-const transferButton = ({id, role, in_step: inStep}) => role === 'follower' && confirmButton({
-    label: 'Make leader', about: id, small: true, refusal: inStep === false ? `${id} has to catch up first.` : undefined,
+const transferButton = ({id, role, in_step: inStep, cannot_lead: unfit}) => role === 'follower' && confirmButton({
+    label: 'Make leader', about: id, small: true,
+    refusal: inStep === false ? `${id} has to catch up first.` : unfit && `${unfit}.`,
 }, {
     question: `Transfer the leadership to ${id}?`,
     consequence: 'Requests wait for a moment, and the new leader connects to the databases. No event is lost.',

@@ -27,12 +27,15 @@ const total = ({missing, different, surplus}) => missing + different + surplus;
 /** @param {Run} run */
 const found = ({missing, different, surplus}) => `${count(missing)} missing, ${count(different)} different, ${count(surplus)} surplus`;
 
-/** @param {string} name @param {string} about */
-export const verifyButton = (name, about) =>
-    actionButton({label: 'Verify', about, small: true}, actions.verifySink(name, false), outcomes.verificationState);
+/** @param {string | null} [obstacle] */
+const refusalOf = (obstacle) => (obstacle ? `The copy cannot be verified, because ${obstacle}.` : undefined);
 
-/** @param {string} name @param {string} about */
-export const repairButton = (name, about) => confirmButton({label: 'Repair', about, small: true}, {
+/** @param {string} name @param {string} about @param {string | null} [obstacle] */
+export const verifyButton = (name, about, obstacle) => actionButton({label: 'Verify', about, small: true, refusal: refusalOf(obstacle)},
+    actions.verifySink(name, false), outcomes.verificationState);
+
+/** @param {string} name @param {string} about @param {string | null} [obstacle] */
+export const repairButton = (name, about, obstacle) => confirmButton({label: 'Repair', about, small: true, refusal: refusalOf(obstacle)}, {
     question: `Make the copy of ${name} equal to its source?`,
     consequence: 'This writes the rows that are missing or different. It deletes the rows that the source does not have, '
         + 'unless another sink may have written them.',
@@ -40,9 +43,9 @@ export const repairButton = (name, about) => confirmButton({label: 'Repair', abo
 });
 
 /** @param {string} name @param {Api.SinkVerification} verification */
-const buttons = (name, {running}) => (running
+const buttons = (name, {running, obstacle}) => (running
     ? actionButton({label: 'Stop', about: 'the verification', small: true}, actions.cancelVerification(name), outcomes.verificationState)
-    : [verifyButton(name, 'the copy'), repairButton(name, 'the copy')]);
+    : [verifyButton(name, 'the copy', obstacle), repairButton(name, 'the copy', obstacle)]);
 
 /** @param {{rows: number, estimated_rows: number, activity?: string}} run @param {string} [more] */
 const progress = (run, more = '') => h('div.stack',

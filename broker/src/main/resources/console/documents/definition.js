@@ -4,7 +4,7 @@ import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {documentsStatus} from '../logic/documents.js';
+import {documentsStatus, readersText} from '../logic/documents.js';
 import {rate, seconds, sentence} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
 import {allows} from '../logic/scopes.js';
@@ -20,7 +20,7 @@ import {progress} from './list.js';
 import {checks, realDocument} from './preview.js';
 
 /** @param {Api.Documents} documents */
-const buttons = ({name, stream, table: derived}) => [
+const buttons = ({name, stream, table: derived, readers}) => [
     adminButton({label: 'Create a group', look: 'primary', href: href(['new-consumer'], {stream, table: derived})}),
     adminButton({label: 'Add a destination', href: href(['new-destination'], {stream, table: derived, purpose: 'index'})}),
     adminButton({label: 'Edit', href: href(['new-documents'], {stream, edit: name})}),
@@ -29,7 +29,8 @@ const buttons = ({name, stream, table: derived}) => [
         action: actions.rebuildDocuments(name), done: (result) => outcomes.documentsState(result, `${name} starts over.`),
     }),
     confirmButton({label: 'Delete', look: 'danger'}, {
-        question: `Delete ${name}?`, consequence: 'Its readers get no more documents. The stored ones stay in the stream.',
+        question: `Delete ${name}?`,
+        consequence: `No more documents are built. ${readersText(readers)} The stored ones stay in the stream.`,
         action: actions.deleteDocuments(name), done: () => `${name} is deleted.`, next: () => go(href(['documents'])),
     }),
 ];

@@ -2,7 +2,7 @@
 import {matches} from './scopes.js';
 
 /** @typedef {{column: string, operator: string, value: string}} Condition */
-/** @typedef {Omit<Api.Table['columns'][0], 'nullable'>} Column */
+/** @typedef {Pick<Api.Table['columns'][0], 'name' | 'type'>} Column */
 
 /** @type {[operator: string, title: string][]} */
 export const OPERATORS = [

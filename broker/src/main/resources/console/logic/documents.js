@@ -1,4 +1,5 @@
 // The tables that somebody has ticked for a document, and the request that they make.
+import {listed} from './format.js';
 
 /** @type {Record<Api.Documents['state'], Status>} */
 const STATES = {
@@ -35,3 +36,11 @@ export const treeOf = (root, ticked) => ({
     with: ticked.filter(({path}) => path.length > 0)
         .map(({entry, columns}) => (columns.length > 0 ? `${entry} (${columns.map(quoted).join(', ')})` : entry)),
 });
+
+/** Who misses a timer or documents when they are deleted. @param {string[]} [readers] a leader of an earlier version names none */
+export function readersText(readers) {
+    if (!readers?.length) {
+        return readers ? 'No group or destination reads them.' : 'Their readers get nothing more.';
+    }
+    return `They are read by ${listed(readers, 20)}, which ${readers.length === 1 ? 'gets' : 'get'} no more.`;
+}

@@ -155,6 +155,10 @@ export const published = (table, {applied}) => (applied.length > 0 ? `${table} i
 export const excluded = (table, column, {statements}) => (statements.length > 0
     ? `${column} of ${table} no longer reaches Penstock.` : note(`The publication left out ${column} of ${table} already.`));
 
+/** @type {typeof excluded} */
+export const included = (table, column, {statements}) =>
+    (statements.length > 0 ? `${column} of ${table} reaches Penstock from now on.` : `${column} of ${table} was published already.`);
+
 /** @param {string[]} tables @param {Api.FullIdentity} result @returns {Statement} */
 export const oldValuesSet = (tables, {statements}) => (statements.length > 0
     ? `New changes of ${listed(tables)} have their old values.` : note(`The changes of ${listed(tables)} had their old values already.`));

@@ -49,7 +49,7 @@ const Different = component(({name}) =>
     [useQuery(queries.sinkVerification(name)).data?.obstacle === null && repairButton(name, name), acceptDifferences(name)]);
 
 /** @type {Remedy} */
-const Unverified = component(({name}) => verifyButton(name, name));
+const Unverified = component(({name}) => verifyButton(name, name, useQuery(queries.sinkVerification(name)).data?.obstacle));
 
 /** @type {Remedy} */
 const Broken = component(({name}) => {

@@ -12,6 +12,7 @@ import {card, empty, loaded, PageHead} from '../ui/layout.js';
 import {table} from '../ui/table.js';
 import {isolated, mark, nameLink} from '../ui/text.js';
 import {addressOf, lagOf, walMeter} from './state.js';
+import {isDeleted, streamsCard} from './streams.js';
 
 const connectButton = () => adminButton({label: 'Connect a database', look: 'primary', icon: 'plus', href: '#/connect'});
 
@@ -37,11 +38,14 @@ export const page = component(() => {
     const refused = refusal(me(), ['view', 'monitor']);
     const state = useQuery(!refused && queries.sources(), {everyMillis: 5000});
     const streams = useQuery(!refusal(me(), ['view', 'read']) && queries.streams(), {everyMillis: 5000}).data?.streams ?? [];
+    const left = streams.filter(({name}) => state.data?.sources.every((source) => source.stream !== name || isDeleted(source)));
+    const sources = state.data?.sources.filter(({stream}) => !left.some(({name}) => name === stream));
     return [
-        PageHead({title: 'Sources', help: 'postgres', actions: state.data?.sources.length !== 0 && connectButton(),
+        PageHead({title: 'Sources', help: 'postgres', actions: sources?.length !== 0 && connectButton(),
             lead: 'The databases that Penstock reads. The changes of each go into a stream of the same name.'}),
         card({flush: true}, refused ? empty('lock', 'Your key cannot see sources', refused)
-            : loaded(state, ({sources}) => (sources.length > 0 ? list(sources, streams) : nothing()))),
+            : loaded(state, () => (sources?.length ? list(sources, streams) : nothing()))),
+        streamsCard(left),
         Alerts({about: ({subject_kind: kind}) => ['source', 'stream'].includes(kind)}),
     ];
 });

@@ -5,7 +5,7 @@ import {useQuery} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {listed, sentence} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
-import {adminButton, announce} from '../ui/action.js';
+import {adminButton, announce, obstacleOf} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
 import {component, h} from '../ui/h.js';
@@ -32,7 +32,7 @@ export const FullIdentity = component(({source, tables, onClose}) => {
         loaded(preview, ({cost, statements}) => [h('p', prose(sentence(cost))), Code({label: 'SQL', text: script(statements)})]),
         roleFields, problem(error),
         h('div.actions', button({label: 'Leave it', onClick: onClose}),
-            button({label: 'Run the SQL', look: 'primary', busy, onClick: () => run(apply)})));
+            button({label: 'Run the SQL', look: 'primary', busy, refusal: obstacleOf(preview), onClick: () => run(apply)})));
 });
 
 /** @type {Component<{source: string, tables: string[]}>} */

@@ -28,6 +28,7 @@ import {warningsOf} from './old-values.js';
 import {reportView} from './report.js';
 import {retentionButton} from './retention.js';
 import {addressOf, lagOf, trouble, walMeter} from './state.js';
+import {deleteStreamButton, isDeleted} from './streams.js';
 import {Tables} from './tables.js';
 
 /** The notice at the top of the page says what these alerts say. */
@@ -39,17 +40,22 @@ const Delete = component(({source: {name, slot, publication}}) => {
     return actionForm({
         action: actions.deleteSource(name, drop), label: 'Delete', look: 'danger', next: () => go('#/sources'),
         done: ({detail}) => `${name} is deleted. ${detail ? sentence(detail) : ''}`,
-    }, h('p', 'Penstock stops reading this database, and forgets its password. The stream, its events and its groups stay.'),
+    }, h('p', 'Penstock stops reading this database, and forgets its password. The stream, its events and its groups stay. '
+        + 'You can delete the stream afterwards, below the list of sources.'),
     checkbox(['Also drop the slot ', mono(slot), ' and the publication ', mono(publication)], drop, setDrop,
         'Changes that Penstock has not read are then lost. A slot that stays keeps WAL in Postgres until you drop it.'));
 });
 
-/** @param {Api.Source} source */
-function buttons(source) {
+/** @param {Api.Source} source @param {Api.Stream | undefined} stream */
+function buttons(source, stream) {
     const {name, state, origin} = source;
     const configured = origin === 'configuration' ? 'This source is set in penstock.yaml.' : undefined;
+    const events = button({label: 'Events', href: href(['events'], {stream: source.stream})});
+    if (isDeleted(source)) {
+        return [events, stream && deleteStreamButton(stream, {label: 'Delete the stream'})];
+    }
     return [
-        button({label: 'Events', href: href(['events'], {stream: source.stream})}),
+        events,
         state === 'paused'
             ? actionButton({label: 'Resume', icon: 'play', look: 'primary'}, actions.controlSource(name, 'resume'),
                 (resumed) => outcomes.sourceStarted(resumed, 'resumed'))
@@ -106,7 +112,7 @@ export const page = component(({route}) => {
         .map(([title = '', word]) => ({title, href: href(route.segments, {tab: word}), current: word === tab}));
     return [
         PageHead({title: name, help: 'postgres', parent: ['Sources', '#/sources'], status: state.data && badge(sourceStatus(state.data)),
-            lead: state.data && isolated(addressOf(state.data)), actions: state.data && buttons(state.data)}),
+            lead: state.data && isolated(addressOf(state.data)), actions: state.data && buttons(state.data, stream)}),
         loaded(state, (source) => [
             trouble(source),
             warningsOf(source.stream, source),

@@ -22,27 +22,27 @@ export function walMeter({retained_wal_bytes: retained, wal_limit_bytes: limit})
         meter(retained / limit, 'Retained WAL', retained * 2 > limit ? 'warn' : 'good')];
 }
 
-/** @param {string} name */
-const waysOn = (name) => h('div.actions',
-    confirmButton({label: 'Resync', look: 'primary'}, {
+/** @param {string} name @param {string} [refusal] */
+const waysOn = (name, refusal) => h('div.actions',
+    confirmButton({label: 'Resync', look: 'primary', refusal}, {
         question: `Continue ${name}, and send all rows to every consumer?`,
         consequence: 'The missing changes stay lost. Every group, webhook and sink gets all rows of its tables again, so that the '
             + 'last event of each is its present state. Rows that were deleted within the gap are not reported. '
             + 'If only some consumers need the rows, accept the gap instead, and start backfills for those.',
         action: actions.resyncForAll(name), done: (result) => outcomes.gapAccepted(name, result),
     }),
-    confirmButton({label: 'Accept the gap', look: 'danger'}, {
+    confirmButton({label: 'Accept the gap', look: 'danger', refusal}, {
         question: `Continue ${name} without the missing changes?`,
         consequence: 'No group ever gets the changes within the gap. Choose this only if none of them needs these.',
         action: actions.acceptGap(name), done: (result) => outcomes.gapAccepted(name, result),
     }));
 
 /** @param {Api.Source} source */
-export function trouble({name, phase, code, detail, stop_reason: reason}) {
+export function trouble({name, state, phase, code, detail, stop_reason: reason}) {
     const cause = detail ?? reason;
     if (phase === 'stopped') {
         return notice('bad', h('strong', 'The stream has a gap, so the source waits for your decision.'),
-            cause && h('p', prose(sentence(cause))), waysOn(name));
+            cause && h('p', prose(sentence(cause))), waysOn(name, state === 'paused' ? 'Resume the source first.' : undefined));
     }
     return cause && notice(['ok', 'paused'].includes(code) ? 'info' : 'warn', prose(sentence(cause)));
 }

@@ -5,20 +5,20 @@ import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {compact, count, listed, sentence} from '../logic/format.js';
+import {compact, count, counted, listed, sentence} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
 import {refusal} from '../logic/scopes.js';
 import {amend} from '../shell/router.js';
-import {actionForm, dialogButton} from '../ui/action.js';
-import {Code} from '../ui/code.js';
+import {actionForm, dialogButton, obstacleOf} from '../ui/action.js';
 import {closeDialog} from '../ui/dialog.js';
 import {Field, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, notice} from '../ui/layout.js';
 import {pager, table} from '../ui/table.js';
 import {isolated, mark, mono, muted, nameLink, prose} from '../ui/text.js';
+import {columnButtons, excludedNote} from './columns.js';
 import {FullIdentity} from './old-values.js';
-import {script, useOtherRole} from './report.js';
+import {useOtherRole} from './report.js';
 
 const LISTED = 50;
 
@@ -36,7 +36,8 @@ export const matching = (tables, search) => tables.filter(({name}) => name.toLow
 export const tableList = (tables, name, ...more) => (tables.length === 0
     ? empty('source', 'No table matches', 'Try another name.')
     : [table('Tables', tables.slice(0, LISTED), (row) => row.name, [
-        {title: 'Table', kind: 'wide', cell: (row) => [name(row), row.problem && h('span.error', prose(sentence(row.problem)))]},
+        {title: 'Table', kind: 'wide', cell: (row) => [name(row), excludedNote(row),
+            row.problem && h('span.error', prose(sentence(row.problem)))]},
         {title: 'Key', cell: ({key}) => (key.length > 0 ? mono(key.join(', ')) : muted('none'))},
         {title: 'Replica identity', cell: (row) => IDENTITIES[row.replica_identity]},
         {title: 'Estimated rows', kind: 'number', cell: (row) => compact(row.estimated_rows)},
@@ -52,24 +53,6 @@ export const Publish = component(({source, name}) => {
         roleFields);
 });
 
-/** @type {Component<{source: string, name: string, columns: Api.Table['columns']}>} */
-const ExcludeColumn = component(({source, name, columns}) => {
-    const [column, setColumn] = useState('');
-    const [roleFields, role] = useOtherRole();
-    const preview = useQuery(column !== '' && actions.excludeColumn(source, name, column, undefined, true));
-    const action = column === '' ? undefined : actions.excludeColumn(source, name, column, role);
-    return actionForm({action, label: 'Exclude the column', done: (result) => outcomes.excluded(name, column, result)},
-        h('p', 'The column leaves the publication, so that its values never reach Penstock.'),
-        Select({
-            label: 'Column', value: column, onChange: setColumn,
-            options: [['', 'Choose one'], ...columns.map((one) => /** @type {[string, string]} */ ([one.name, one.name]))],
-        }),
-        action && loaded(preview, ({cost, statements}) => (statements.length === 0
-            ? notice('info', 'The publication leaves this column out already.')
-            : [h('p', prose(cost)), Code({label: 'SQL', text: script(statements)})])),
-        roleFields);
-});
-
 /** @type {Component<{source: Api.Source, name: string}>} */
 const Backfill = component(({source, name}) => {
     const [group, setGroup] = useState('');
@@ -78,19 +61,35 @@ const Backfill = component(({source, name}) => {
     const action = group === '*'
         ? {...start, command: [...start.command, '--accept', 'shared_backfill'], body: {...start.body, accept: ['shared_backfill']}}
         : start;
-    return actionForm({action, label: 'Start the backfill', next: () => amend({tab: 'backfills'}),
-        done: (backfill) => outcomes.backfillState(backfill, 'running')},
-        h('p', 'Each existing row becomes an event with the action read, between the live changes. '
-            + 'If only one group or webhook gets the rows, they come at its pace, so that new changes do not wait behind them.'),
-        loaded(preview, ({recipients: {groups, webhooks}}) => {
-            const all = [...groups, ...webhooks];
-            return all.length === 0 ? notice('info', 'No group selects these rows, so they are only stored.') : Select({
-                label: 'Who gets the rows', value: group, onChange: setGroup,
-                options: [['', 'Choose who needs them'], ...all.map((one) => /** @type {[string, string]} */ ([one, `Only ${one}`])),
-                    ['*', `All: ${listed(all)}`]],
-            });
-        }));
+    const all = Object.values(preview.data?.recipients ?? {}).flat();
+    return actionForm({
+        action: all.length > 1 && group === '' ? undefined : action, obstacle: obstacleOf(preview), label: 'Start the backfill',
+        done: (backfill) => outcomes.backfillState(backfill, 'running'), next: () => amend({tab: 'backfills'}),
+    },
+    h('p', 'Each existing row becomes an event with the action read, between the live changes. '
+        + 'If only one group or webhook gets the rows, they come at its pace, so that new changes do not wait behind them.'),
+    loaded(preview, ({tables}) => [
+        !tables.includes(name) && h('p', `The rows are in ${counted(tables.length, 'partition')}, with a backfill for each: `,
+            isolated(listed(tables)), '.'),
+        all.length === 0 ? notice('info', 'No group selects these rows, so they are only stored.') : Select({
+            label: 'Who gets the rows', value: group, onChange: setGroup,
+            options: [['', 'Choose who needs them'], ...all.map((one) => /** @type {[string, string]} */ ([one, `Only ${one}`])),
+                ['*', `All: ${listed(all)}`]],
+        }),
+    ]));
 });
+
+/** @param {Api.Source} source @param {Api.Table} row */
+function buttons(source, row) {
+    const {name, published, problem, replica_identity: identity} = row;
+    return published
+        ? [identity !== 'full' && dialogButton({label: 'Old values', about: `of ${name}`, small: true},
+            `Capture the old values of ${name}?`, FullIdentity({source: source.name, tables: [name], onClose: closeDialog})),
+        columnButtons(source.name, row),
+        dialogButton({label: 'Backfill', about: name, small: true}, `Copy the rows of ${name}?`, Backfill({source, name}))]
+        : dialogButton({label: 'Add', about: name, small: true, icon: 'plus', refusal: problem ?? undefined}, `Publish ${name}?`,
+            Publish({source: source.name, name}));
+}
 
 /** @type {Component<{route: Route, source: Api.Source}>} */
 export const Tables = component(({route, source}) => {
@@ -105,13 +104,6 @@ export const Tables = component(({route, source}) => {
             ({name, published}) => (published ? nameLink(href(['events'], {stream: source.stream, tables: name}), name) : isolated(name)),
             {title: 'State', cell: (row) =>
                 mark(row.published ? {tone: 'good', word: 'Published'} : {tone: 'idle', word: 'Not published'})},
-            {title: 'Actions', kind: 'buttons', cell: ({name, published, columns, replica_identity: identity}) => (published
-                ? [identity !== 'full' && dialogButton({label: 'Old values', about: `of ${name}`, small: true},
-                    `Capture the old values of ${name}?`, FullIdentity({source: source.name, tables: [name], onClose: closeDialog})),
-                identity !== 'full' && dialogButton({label: 'Exclude', about: `a column of ${name}`, small: true},
-                    `Exclude a column of ${name}?`, ExcludeColumn({source: source.name, name, columns})),
-                dialogButton({label: 'Backfill', about: name, small: true}, `Copy the rows of ${name}?`, Backfill({source, name}))]
-                : dialogButton({label: 'Add', about: name, small: true, icon: 'plus'}, `Publish ${name}?`,
-                    Publish({source: source.name, name})))}),
+            {title: 'Actions', kind: 'buttons', cell: (row) => buttons(source, row)}),
     ]));
 });

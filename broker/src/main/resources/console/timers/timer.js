@@ -6,6 +6,7 @@ import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {checks} from '../documents/preview.js';
 import {href} from '../logic/address.js';
+import {readersText} from '../logic/documents.js';
 import {counted, seconds} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
 import {allows} from '../logic/scopes.js';
@@ -19,13 +20,13 @@ import {badge, isolated, mono, nameLink, Time} from '../ui/text.js';
 import {STATES} from './list.js';
 
 /** @param {Api.Timer} timer */
-const buttons = ({name, stream, firings, state}) => [
+const buttons = ({name, stream, firings, state, readers}) => [
     adminButton({label: 'Create a group', look: 'primary', href: href(['new-consumer'], {stream, table: firings})}),
     state === 'paused'
         ? actionButton({label: 'Resume'}, actions.controlTimer(name, 'resume'), (timer) => outcomes.timerState(timer, 'resumed'))
         : actionButton({label: 'Pause'}, actions.controlTimer(name, 'pause'), (timer) => outcomes.timerState(timer, 'paused')),
     confirmButton({label: 'Delete', look: 'danger'}, {
-        question: `Delete ${name}?`, consequence: 'No more rows fire. The stored firings stay in the stream.',
+        question: `Delete ${name}?`, consequence: `No more rows fire. ${readersText(readers)} The stored firings stay in the stream.`,
         action: actions.deleteTimer(name), done: () => `${name} is deleted.`, next: () => go(href(['timers'])),
     }),
 ];

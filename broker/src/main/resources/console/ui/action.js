@@ -45,20 +45,23 @@ const TaskButton = component(({task, ...props}) => {
  */
 export const actionButton = (props, action, done) => TaskButton({...props, task: async () => announce(action, done(await send(action)))});
 
+/** An action whose preview is refused would be refused too. @param {Loaded<unknown>} preview */
+export const obstacleOf = ({error}) => (error && !error.passes ? 'This would fail, for the reason above.' : undefined);
+
 /** @typedef {(error: import('../api/http.js').ApiError | undefined) => Child} FailureView */
 
 /**
  * @type {Component<{action: Api.Action<unknown> | undefined, label: string, look?: Button['look'], task: import('./runner.js').Task,
- *     failure?: FailureView}>}
+ *     failure?: FailureView, obstacle?: string}>}
  */
-const TaskForm = component(({action, label, look = 'primary', task, failure = problem, children}) => {
+const TaskForm = component(({action, label, look = 'primary', task, failure = problem, obstacle, children}) => {
     const {busy, error, run} = useRunner();
     const isSpent = useRef(false);
     isSpent.current ||= Boolean(error?.isUndecided && action?.once);
     const refused = isSpent.current ? 'It could happen twice. Close this dialog, and look whether it has happened.'
-        : action ? undefined : 'Complete the fields first.';
+        : obstacle ?? (action ? undefined : 'Complete the fields first.');
     const isSlow = useSettled(busy, SLOW_MILLIS) && busy;
-    return form(() => run(task), children, action && equivalent(action), failure(error),
+    return form(() => !obstacle && run(task), children, action && !obstacle && equivalent(action), failure(error),
         isSlow && action && working(`No answer has arrived yet. The console waits for up to ${timeoutOf(action) / 60_000} minutes.`),
         h('footer.actions', button({label: 'Cancel', onClick: closeDialog}), button({label, look, busy, refusal: refused})));
 });
@@ -73,11 +76,12 @@ const TaskForm = component(({action, label, look = 'primary', task, failure = pr
  * @param {(result: T) => Statement | Promise<Statement>} props.done returns what to announce
  * @param {(result: T) => void} [props.next] runs after the dialog is closed
  * @param {FailureView} [props.failure] shows a refusal
+ * @param {string} [props.obstacle] why the action cannot be sent, whatever the fields have
  * @param {(action: Api.Action<T>) => Promise<void>} [props.guard] runs first, and throws if the dialog is out of date
  * @param {...Child} fields
  */
-export const actionForm = ({action, label, look, done, next, failure, guard}, ...fields) => TaskForm({
-    action, label, look, failure,
+export const actionForm = ({action, label, look, done, next, failure, guard, obstacle}, ...fields) => TaskForm({
+    action, label, look, failure, obstacle,
     async task(isShown) {
         if (action) {
             await guard?.(action);

@@ -27,8 +27,11 @@ public record DatabaseTables(String publication, boolean publicationExists, bool
             @Nullable String problem,
             List<Column> columns) {}
 
-    /** @param type as in {@code CREATE TABLE} */
-    public record Column(String name, String type, boolean nullable) {}
+    /**
+     * @param type as in {@code CREATE TABLE}
+     * @param excluded true if the publication lists the table's columns without this one
+     */
+    public record Column(String name, String type, boolean nullable, boolean excluded) {}
 
     /** JSON of the HTTP API, in one line. */
     public String toJson() {

@@ -40,6 +40,14 @@ public final class Databases {
      */
     public record ExcludedColumns(List<String> statements, boolean applied, String cost) {}
 
+    /**
+     * Result of {@link #includeColumns}.
+     *
+     * @param statements empty if the columns were published
+     * @param cost sentences for people
+     */
+    public record IncludedColumns(List<String> statements, boolean applied, String cost) {}
+
     private record Applied(List<String> applied) {}
 
     /** Runs the doctor's checks, and changes nothing. */
@@ -133,6 +141,22 @@ public final class Databases {
                         .putPOJO("as", as),
                 false,
                 ExcludedColumns.class);
+    }
+
+    /**
+     * Publishes columns that the publication of a source leaves out. Earlier events stay without them.
+     *
+     * @param as null = the role of the source
+     * @param dryRun true to change nothing
+     */
+    public IncludedColumns includeColumns(
+            String source, String table, List<String> columns, @Nullable Account as, boolean dryRun) {
+        return post(
+                Sources.path(source) + "/include-columns",
+                Json.object(Map.of("table", table, "columns", columns, "dry_run", dryRun))
+                        .putPOJO("as", as),
+                false,
+                IncludedColumns.class);
     }
 
     private <T> T post(String path, Object body, boolean repeatable, Class<T> type) {

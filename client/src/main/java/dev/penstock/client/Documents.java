@@ -36,6 +36,7 @@ public final class Documents {
      * @param state building, live, updating, waiting or broken
      * @param done the documents that unfinished builds and large changes have read, of about {@code estimated}
      * @param oversized the keys of the first documents that are too large for an event
+     * @param readers the groups, webhooks and sinks that read it; null unless it comes from {@link #describe}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Definition(
@@ -53,7 +54,8 @@ public final class Documents {
             double lagSeconds,
             @Nullable String problem,
             List<String> oversized,
-            List<String> warnings) {
+            List<String> warnings,
+            @Nullable List<String> readers) {
         public Definition {
             oversized = Objects.requireNonNullElse(oversized, List.of());
             warnings = Objects.requireNonNullElse(warnings, List.of());

@@ -77,6 +77,7 @@ public final class Timers {
      * @param held the number of rows that {@code maxOverdue} holds back
      * @param heldKeys those of up to ten of them
      * @param lateRows whether late rows are held back or skipped, as in {@link Rule}
+     * @param readers the groups, webhooks and sinks that read it; null unless it comes from {@link #describe}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Timer(
@@ -100,7 +101,8 @@ public final class Timers {
             String maxOverdue,
             long held,
             List<String> heldKeys,
-            String lateRows) {
+            String lateRows,
+            @Nullable List<String> readers) {
         public Timer {
             oversized = Objects.requireNonNullElse(oversized, List.of());
             warnings = Objects.requireNonNullElse(warnings, List.of());

@@ -3,8 +3,10 @@ package dev.penstock.base.status;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.Failure;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** The cluster as this node knows it, also without a leader. {@code broker.cluster} implements it; never blocks. */
@@ -35,6 +37,18 @@ public interface ClusterReport {
             nodes = List.copyOf(nodes);
             sources = List.copyOf(sources);
             skippedEntries = List.copyOf(skippedEntries);
+        }
+
+        /** Returns by node id why a node would not keep the leadership, because one that is in step can do more. */
+        public Map<String, String> unfit() {
+            Map<String, Fitness> inStep = new TreeMap<>();
+            nodes.stream()
+                    .filter(Node::inStep)
+                    .forEach(node -> node.status().ifPresent(status -> inStep.put(node.id(), Fitness.of(status))));
+            Map<String, String> unfit = new TreeMap<>();
+            inStep.forEach((id, fitness) -> fitness.handsOver(inStep)
+                    .ifPresent(why -> unfit.put(id, id + " would hand the leadership over at once, because " + why)));
+            return unfit;
         }
     }
 

@@ -229,6 +229,7 @@ final class NodeServices {
                         masterKey,
                         new PostgresDatabases(),
                         tasks::followed));
+        backfills.check().askThrough(sourceAdministration.doctor());
         documents = open.add(
                 "definitions of documents",
                 new DocumentService(

@@ -58,7 +58,7 @@ final class HostFaults {
         assertThat(machine.process().logTail()).contains(cause);
     }
 
-    /** The follower has had no time to notice its password, and wins about half of the elections. Later it is made the leader. */
+    /** The follower has had no time to notice its password, and wins about half of the elections. */
     private static void missNewPassword(Scene scene) throws Exception {
         Machine forgotten = scene.strike(scene.follower());
         String present = Files.readString(passwordOf(forgotten));
@@ -78,8 +78,6 @@ final class HostFaults {
                     forgotten + " was named",
                     () -> named.isMetBy(scene.cluster().view(fit)));
             scene.expect(named);
-            scene.penstock(List.of(fit), "cluster", "transfer-leader", forgotten.id());
-            scene.awaitChanges(fit, Duration.ofSeconds(5));
         } finally {
             Files.writeString(passwordOf(forgotten), present);
         }

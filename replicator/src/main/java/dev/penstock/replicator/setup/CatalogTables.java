@@ -2,6 +2,7 @@ package dev.penstock.replicator.setup;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
+import dev.penstock.replicator.feed.BackfillTarget;
 import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.NotAccepted;
@@ -12,6 +13,7 @@ import dev.penstock.replicator.postgres.inspection.TableListFinder;
 import dev.penstock.replicator.postgres.publication.ColumnList;
 import dev.penstock.replicator.postgres.publication.FullIdentity;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
+import dev.penstock.replicator.postgres.rows.BackfillTargets;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +79,24 @@ public final class CatalogTables {
     public static TableAlteration withoutColumns(SourceConfig config, TableName table, List<String> columns) {
         try {
             return ColumnList.without(Replicator.settings(config, 0), table, columns);
+        } catch (SourceFault fault) {
+            throw new NotAccepted(fault.failure());
+        }
+    }
+
+    /** See {@link ColumnList#with}. Throws as {@link #all} does. */
+    public static TableAlteration withColumns(SourceConfig config, TableName table, List<String> columns) {
+        try {
+            return ColumnList.with(Replicator.settings(config, 0), table, columns);
+        } catch (SourceFault fault) {
+            throw new NotAccepted(fault.failure());
+        }
+    }
+
+    /** See {@link BackfillTargets#find}. Throws as {@link #all} does. */
+    public static List<BackfillTarget> backfillTargets(SourceConfig config, List<TableName> tables) {
+        try {
+            return BackfillTargets.find(Replicator.settings(config, 0), tables);
         } catch (SourceFault fault) {
             throw new NotAccepted(fault.failure());
         }

@@ -199,6 +199,12 @@ public final class DocumentsCommand extends ParentCommand {
         }
     }
 
+    /** @param names null if the cluster is too old to tell them */
+    static String readersOf(String table, @Nullable List<String> names) {
+        return "the readers of " + table
+                + (names == null ? "" : " (" + (names.isEmpty() ? "none at present" : String.join(", ", names)) + ")");
+    }
+
     @Command(
             name = "delete",
             aliases = {"rm", "remove"},
@@ -210,7 +216,8 @@ public final class DocumentsCommand extends ParentCommand {
         @Override
         public void run() {
             consent.requireOfScript(name, "the definition '" + name + "' would be deleted", "");
-            consent.ask("the readers of " + documents().describe(name).table() + " would get no more documents");
+            Documents.Definition definition = documents().describe(name);
+            consent.ask(readersOf(definition.table(), definition.readers()) + " would get no more documents");
             documents().delete(name);
             session.err().println("removed " + name);
         }

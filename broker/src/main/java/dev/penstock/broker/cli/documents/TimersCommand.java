@@ -220,7 +220,8 @@ public final class TimersCommand extends ParentCommand {
         @Override
         public void run() {
             consent.requireOfScript(name, "the timer '" + name + "' would be deleted", "");
-            consent.ask("the readers of " + timers().describe(name).firings() + " would get no more firings");
+            Timers.Timer timer = timers().describe(name);
+            consent.ask(DocumentsCommand.readersOf(timer.firings(), timer.readers()) + " would get no more firings");
             timers().delete(name);
             session.err().println("removed " + name);
         }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands {@code sources check|tables|add-table|replica-identity|exclude-column}, for which the leader connects to the database. Stateless. */
+/** Commands {@code sources check|tables|add-table|replica-identity|exclude-column|include-column}, for which the leader connects to the database. Stateless. */
 final class SourceTableCommands {
 
     private SourceTableCommands() {}
@@ -272,6 +272,45 @@ final class SourceTableCommands {
                 session.out().println(JsonNodeFactory.instance.pojoNode(result));
             } else {
                 print(session, result.statements(), result.cost(), dryRun, "these columns are left out already");
+            }
+        }
+    }
+
+    @Command(
+            name = "include-column",
+            description = "Publishes columns that the publication of a source leaves out.",
+            footer = {"", "Example: penstock sources include-column --table public.users --column email"})
+    static final class IncludeColumn extends ClientCommand.OfDefaultSource implements Runnable {
+        @Option(
+                names = "--table",
+                required = true,
+                paramLabel = "SCHEMA.TABLE",
+                description = "Table that has the columns.")
+        private String table = "";
+
+        @Option(
+                names = "--column",
+                required = true,
+                paramLabel = "NAME",
+                description = "Column to publish. May be repeated.")
+        private List<String> columns = List.of();
+
+        @Option(names = "--dry-run", description = "Print the statements and their cost, and change nothing.")
+        private boolean dryRun;
+
+        @Mixin
+        private final OtherRole as = new OtherRole();
+
+        @Override
+        public void run() {
+            Databases.IncludedColumns result = session.client()
+                    .sources()
+                    .databases()
+                    .includeColumns(source(), table, columns, as.account(session), dryRun);
+            if (session.isJson()) {
+                session.out().println(JsonNodeFactory.instance.pojoNode(result));
+            } else {
+                print(session, result.statements(), result.cost(), dryRun, "these columns are published already");
             }
         }
     }

@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
             SourceTableCommands.AddTable.class,
             SourceTableCommands.ReplicaIdentity.class,
             SourceTableCommands.ExcludeColumn.class,
+            SourceTableCommands.IncludeColumn.class,
             SourceChangeCommands.Pause.class,
             SourceChangeCommands.Resume.class,
             SourceChangeCommands.TakeSlot.class,

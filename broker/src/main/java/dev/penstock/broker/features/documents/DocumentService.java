@@ -8,6 +8,7 @@ import dev.penstock.base.ports.Streams;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.base.text.DidYouMean;
+import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.DatabaseThreads;
 import dev.penstock.expressions.lineage.DocumentNames;
 import dev.penstock.replicator.SourceConfig;
@@ -108,6 +109,18 @@ public final class DocumentService implements AutoCloseable {
                                 + DidYouMean.nearest(name, list(), DocumentStatus::name)
                                         .map(nearest -> "; did you mean " + nearest.name() + "?")
                                         .orElse("")));
+    }
+
+    /** Returns the names of the groups, webhooks and sinks that read its derived table. */
+    public List<String> readersOf(DocumentStatus status) {
+        try (MachineView view = state.openView()) {
+            return view.source(status.stream())
+                    .map(source -> BackfillRecipients.readersOf(
+                            view,
+                            source.streamId(),
+                            status.stored().definition().table()))
+                    .orElse(List.of());
+        }
     }
 
     private Optional<DocumentStatus> find(String name) {

@@ -19,6 +19,7 @@ import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.groups.AcceptedLoss;
 import dev.penstock.broker.features.groups.UnclaimedRules;
+import dev.penstock.broker.features.sources.LackingRows;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.verification.VerificationRules;
 import dev.penstock.expressions.settings.AcceptedRisks;
@@ -157,7 +158,7 @@ public final class StateSurveyor {
                                 stream.name(), table, wait.cause(), 0, Optional.of(wait.kind()))));
             }
             newest.forEach((table, one) -> {
-                if (one.phase() == BackfillState.Phase.FAILED) {
+                if (one.phase() == BackfillState.Phase.FAILED && LackingRows.after(view, one, newest)) {
                     failed.add(new StateSurvey.FailedBackfill(
                             stream.name(),
                             table,

@@ -8,6 +8,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.raft.members.Member;
 import dev.penstock.raft.members.NodeAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,8 +17,9 @@ import java.util.Set;
  *
  * @param members sorted by node id
  * @param inStep node ids of the members that answer and have the leader's log
+ * @param unfit by node id, why a member would not keep the leadership
  */
-record ChangeRules(String clusterId, List<Member> members, Set<String> inStep) {
+record ChangeRules(String clusterId, List<Member> members, Set<String> inStep, Map<String, String> unfit) {
 
     /** Raft does not replace half of its voters in one step. */
     private static final int MIN_TO_REPLACE = 3;
@@ -25,6 +27,7 @@ record ChangeRules(String clusterId, List<Member> members, Set<String> inStep) {
     ChangeRules {
         members = List.copyOf(members);
         inStep = Set.copyOf(inStep);
+        unfit = Map.copyOf(unfit);
     }
 
     // ---- the request ----
@@ -122,6 +125,9 @@ record ChangeRules(String clusterId, List<Member> members, Set<String> inStep) {
         member(id);
         if (!inStep.contains(id)) {
             throw refused(id + " is down or behind, so it cannot lead; `penstock status` says why");
+        }
+        if (unfit.containsKey(id)) {
+            throw refused(unfit.get(id) + "; `penstock status` says how to repair it");
         }
     }
 

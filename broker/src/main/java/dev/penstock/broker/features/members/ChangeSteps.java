@@ -168,15 +168,20 @@ public record ChangeSteps(
 
     private ChangeRules rules() {
         Poller.SYSTEM.until(INHERITED_MILLIS, raft.members()::isChanging, changing -> !changing);
-        Set<String> inStep = inStep();
+        ClusterReport.Cluster cluster = join(report.report());
+        Set<String> inStep = inStep(cluster);
         requireLeader();
         raft.members().requireNoChange();
-        return new ChangeRules(clusterId, urls.book().members(), inStep);
+        return new ChangeRules(clusterId, urls.book().members(), inStep, cluster.unfit());
     }
 
     /** Asks the members, because an alert takes seconds to appear, and a node that has just failed must not count. */
     private Set<String> inStep() {
-        Set<String> healthy = join(report.report()).nodes().stream()
+        return inStep(join(report.report()));
+    }
+
+    private Set<String> inStep(ClusterReport.Cluster cluster) {
+        Set<String> healthy = cluster.nodes().stream()
                 .filter(ClusterReport.Node::inStep)
                 .map(ClusterReport.Node::id)
                 .collect(Collectors.toSet());

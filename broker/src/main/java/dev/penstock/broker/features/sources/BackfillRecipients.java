@@ -36,6 +36,10 @@ public record BackfillRecipients(
 
     public static final BackfillRecipients NONE = new BackfillRecipients(List.of(), List.of());
 
+    int count() {
+        return groups.size() + webhooks.size();
+    }
+
     /** Throws {@link Refused} if they are several, because a request that names nobody is seldom meant for all of them. */
     public void requireOne(List<Risk> accepted) {
         requireOne(accepted, "Name the one that needs them in 'group' (--group NAME)");
@@ -51,6 +55,18 @@ public record BackfillRecipients(
                     alternative,
                     List.of())));
         }
+    }
+
+    /** Returns the names of those that read a derived table, with whatever action. */
+    public static List<String> readersOf(MachineView view, int streamId, TableName derived) {
+        return view.groups().stream()
+                .filter(group -> group.streamId() == streamId
+                        && GroupFilter.ifReadable(group)
+                                .filter(filter -> filter.tables().names(derived))
+                                .isPresent())
+                .map(GroupState::name)
+                .sorted()
+                .toList();
     }
 
     static BackfillRecipients of(MachineView view, int streamId, List<String> tables) {

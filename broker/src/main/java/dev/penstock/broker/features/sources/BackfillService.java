@@ -21,6 +21,7 @@ import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
@@ -58,6 +59,7 @@ public final class BackfillService {
     private final AppliedState state;
     private final SourceView sources;
     private final ExclusiveBackfills exclusive;
+    private final BackfillCheck check;
     private final CompiledFilters filters = new CompiledFilters();
 
     private final FilterCheck filterCheck;
@@ -76,6 +78,11 @@ public final class BackfillService {
 
         this.filterCheck = new FilterCheck(sources, state, filters, sinkExpressions);
         this.exclusive = new ExclusiveBackfills(commands, state);
+        this.check = new BackfillCheck(state);
+    }
+
+    public BackfillCheck check() {
+        return check;
     }
 
     public ExclusiveBackfills exclusive() {
@@ -216,6 +223,16 @@ public final class BackfillService {
                 .map(TableName::text)
                 .forEach(tables::add);
         return List.copyOf(tables);
+    }
+
+    /** Partitioned tables that the filter selects, and whose events name their partitions. */
+    public List<String> partitioned(String source, TableFilter filter) {
+        return sources.published(source).facts().unpublished().entrySet().stream()
+                .filter(table -> table.getValue().kind() == PublicationFacts.Kind.BY_PARTITIONS
+                        && filter.wants(TableName.parse(table.getKey())))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /** Tables and columns that the group selects and the source does not publish. */

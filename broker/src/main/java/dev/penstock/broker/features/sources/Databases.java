@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.feed.BackfillTarget;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
@@ -39,6 +40,12 @@ public interface Databases {
 
     /** Throws as {@link #tables} does. */
     TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns);
+
+    /** Throws as {@link #tables} does. */
+    TableAlteration withColumns(SourceConfig source, TableName table, List<String> columns);
+
+    /** Returns what backfills of these tables would read, and throws as {@link #tables} does. */
+    List<BackfillTarget> backfillTargets(SourceConfig source, List<TableName> tables);
 
     /** Empty if the source's server cannot be asked. */
     Optional<ServerIdentity> identify(SourceConfig source);

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.feed.BackfillTarget;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
@@ -66,6 +67,16 @@ public final class PostgresDatabases implements Databases {
     @Override
     public TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns) {
         return CatalogTables.withoutColumns(source, table, columns);
+    }
+
+    @Override
+    public TableAlteration withColumns(SourceConfig source, TableName table, List<String> columns) {
+        return CatalogTables.withColumns(source, table, columns);
+    }
+
+    @Override
+    public List<BackfillTarget> backfillTargets(SourceConfig source, List<TableName> tables) {
+        return CatalogTables.backfillTargets(source, tables);
     }
 
     @Override

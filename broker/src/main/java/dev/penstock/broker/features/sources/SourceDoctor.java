@@ -7,6 +7,7 @@ import dev.penstock.replicator.doctor.Check;
 import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.feed.BackfillTarget;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
@@ -155,6 +156,24 @@ public final class SourceDoctor {
                 dryRun,
                 "the owner of the table and of the publication",
                 "exclude-column");
+    }
+
+    /** Publishes columns that were left out, and completes as {@link #setFullIdentity} does. */
+    public CompletableFuture<List<String>> includeColumns(
+            String source, TableName table, List<String> columns, Optional<Account> as, boolean dryRun) {
+        return alter(
+                new Existing(source, List.of()),
+                config -> databases.withColumns(config, table, columns),
+                as,
+                dryRun,
+                "the owner of the table and of the publication",
+                "include-column");
+    }
+
+    CompletableFuture<List<BackfillTarget>> backfillTargets(String source, List<TableName> tables) {
+        return threads.run(() -> asked(
+                ErrorCode.SOURCE_UNAVAILABLE,
+                () -> databases.backfillTargets(sources.named(source).config(), tables)));
     }
 
     /** Leaves columns out before a source is added or changed. Those of their tables that it names are published without them. */

@@ -39,7 +39,8 @@ final class RouteAudit {
             "/v1/groups/{group}/seek",
             "/v1/groups/{group}/replays",
             "/v1/sources/{source}/replica-identity",
-            "/v1/sources/{source}/exclude-columns");
+            "/v1/sources/{source}/exclude-columns",
+            "/v1/sources/{source}/include-columns");
 
     /** These are recorded because they connect somewhere or give access, but they set nothing themselves. */
     private static final Pattern SETS_NOTHING =

@@ -1,5 +1,6 @@
 package dev.penstock.broker.node.fitness;
 
+import dev.penstock.base.status.Fitness;
 import dev.penstock.base.status.Worker;
 import dev.penstock.broker.features.health.ObstacleLines;
 import dev.penstock.broker.features.members.KeyValueLines;

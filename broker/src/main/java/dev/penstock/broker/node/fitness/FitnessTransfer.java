@@ -1,6 +1,7 @@
 package dev.penstock.broker.node.fitness;
 
 import dev.penstock.base.alerts.Words;
+import dev.penstock.base.status.Fitness;
 import dev.penstock.base.status.Worker;
 import dev.penstock.replicator.flow.SourceStatus;
 import java.util.List;

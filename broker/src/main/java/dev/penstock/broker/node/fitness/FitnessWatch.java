@@ -4,6 +4,7 @@ import dev.penstock.base.ports.DaemonThreads;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.RepeatedTask;
+import dev.penstock.base.status.Fitness;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Worker;
 import dev.penstock.broker.features.health.ObstacleLines;

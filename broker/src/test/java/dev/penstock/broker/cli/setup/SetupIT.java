@@ -178,7 +178,7 @@ class SetupIT {
         DatabaseTables.Table leads = found.tables().get(0);
         assertThat(leads.key()).containsExactly("a", "b");
         assertThat(leads.estimatedRows()).isEqualTo(7);
-        assertThat(leads.columns()).endsWith(new DatabaseTables.Column("note", "character varying(20)", true));
+        assertThat(leads.columns()).endsWith(new DatabaseTables.Column("note", "character varying(20)", true, false));
         assertThat(found.tables().get(2).estimatedRows()).isNull();
     }
 

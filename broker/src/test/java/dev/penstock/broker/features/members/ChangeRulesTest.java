@@ -31,7 +31,7 @@ class ChangeRulesTest {
         List<Member> members = IntStream.rangeClosed(1, size)
                 .mapToObj(n -> new Member(NodeIdentity.peerId("n" + n, OLD), at("host" + n)))
                 .toList();
-        return new ChangeRules("c1", members, Set.of(inStep));
+        return new ChangeRules("c1", members, Set.of(inStep), Map.of());
     }
 
     private static NodeAddress at(String host) {
@@ -128,7 +128,8 @@ class ChangeRulesTest {
 
     @Test
     void shouldNotMixLocalhostWithOtherMachines() {
-        ChangeRules first = new ChangeRules("c1", List.of(new Member("n1-00000000", at("localhost"))), Set.of("n1"));
+        ChangeRules first =
+                new ChangeRules("c1", List.of(new Member("n1-00000000", at("localhost"))), Set.of("n1"), Map.of());
 
         assertRefused(
                 () -> add(first, "n2", node("c1", "n2", NEW, "host2", true)),

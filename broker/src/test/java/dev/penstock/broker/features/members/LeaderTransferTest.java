@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,15 @@ class LeaderTransferTest {
 
         assertThat(leader).isEqualTo("n1");
         assertThat(elapsed).hasSeconds(10);
+    }
+
+    @Test
+    void shouldRefuseAMemberThatWouldHandOverAtOnce() {
+        ChangeRules rules = new ChangeRules("c1", HEALTHY.members(), HEALTHY.inStep(), Map.of("n2", "n2 has no room"));
+
+        assertThatThrownBy(() -> transfer("n2", () -> rules)).hasMessageContaining("n2 has no room");
+
+        assertThat(leader).isEqualTo("n1");
     }
 
     /** Another question could find a busy member slow again. */

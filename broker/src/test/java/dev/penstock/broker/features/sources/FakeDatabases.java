@@ -7,6 +7,7 @@ import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
+import dev.penstock.replicator.feed.BackfillTarget;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
@@ -93,6 +94,16 @@ public final class FakeDatabases implements Databases {
     @Override
     public TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns) {
         return new TableAlteration(List.of(), List.of());
+    }
+
+    @Override
+    public TableAlteration withColumns(SourceConfig source, TableName table, List<String> columns) {
+        return new TableAlteration(List.of(), List.of());
+    }
+
+    @Override
+    public List<BackfillTarget> backfillTargets(SourceConfig source, List<TableName> tables) {
+        return tables.stream().map(BackfillTarget::of).toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.penstock.broker.node.fitness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.status.Fitness;
 import dev.penstock.base.status.Worker;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package dev.penstock.broker.node.fitness;
 
+import dev.penstock.base.status.Fitness;
 import dev.penstock.base.status.Worker;
 import dev.penstock.base.status.Worker.Kind;
 import dev.penstock.replicator.feed.SourceSession.Coverage;

@@ -9,7 +9,6 @@ import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,13 +41,13 @@ class UnfitNodesIT {
                                     "It works on ")
                             .doesNotContain("ALTER ROLE"));
 
-            for (int unfit : List.of(forgotten, keyless)) {
-                long term = cluster.client().cluster().term();
-                assertThat(cluster.transferLeader(fit, unfit).statusCode()).isEqualTo(200);
-                await().atMost(TIMEOUT)
-                        .until(() -> cluster.electedLeader() == fit
-                                && cluster.client().cluster().term() > term);
-            }
+            assertRefused(cluster, forgotten, "source main");
+            assertRefused(cluster, keyless, "webhook hook");
+
+            cluster.stop(fit);
+            await().atMost(TIMEOUT).until(() -> cluster.electedLeader() != fit);
+            cluster.startStopped();
+            await().atMost(TIMEOUT).until(() -> cluster.electedLeader() == fit);
             long end = cluster.logEnd();
             cluster.postgres().execute("insert into notes values (1, 'hello')");
             cluster.awaitLogEnd(end + 1);
@@ -59,6 +58,13 @@ class UnfitNodesIT {
                             .contains("node_without_sink")
                             .doesNotContain("node_without_source"));
         }
+    }
+
+    private static void assertRefused(InProcessCluster cluster, int unfit, String work) throws Exception {
+        String why = id(unfit) + " would hand the leadership over at once, because it could not work for " + work;
+        int leader = cluster.electedLeader();
+        assertThat(cluster.get(leader, "/v1/cluster")).contains(why);
+        assertThat(cluster.transferLeader(leader, unfit).body()).contains("MEMBER_CHANGE_REFUSED", why);
     }
 
     private static String id(int node) {

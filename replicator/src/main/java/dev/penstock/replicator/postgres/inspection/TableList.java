@@ -32,8 +32,11 @@ public record TableList(String publication, boolean publicationExists, boolean t
             Optional<String> problem,
             List<Column> columns) {}
 
-    /** @param type as in {@code CREATE TABLE} */
-    public record Column(String name, String type, boolean nullable) {}
+    /**
+     * @param type as in {@code CREATE TABLE}
+     * @param excluded true if the publication's list of columns leaves it out, and it is not generated
+     */
+    public record Column(String name, String type, boolean nullable, boolean excluded) {}
 
     public TableList {
         tables = List.copyOf(tables);

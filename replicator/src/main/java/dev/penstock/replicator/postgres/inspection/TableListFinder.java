@@ -116,7 +116,10 @@ public final class TableListFinder {
                 table.attributes().stream()
                         .filter(one -> !one.isDropped())
                         .map(one -> new TableList.Column(
-                                one.name(), view.typeOrText(one).declared(), !one.notNull()))
+                                one.name(),
+                                view.typeOrText(one).declared(),
+                                !one.notNull(),
+                                one.presence() == TableShape.Presence.NOT_LISTED && !one.generated()))
                         .toList());
     }
 

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.postgres.publication;
 
 import dev.penstock.replicator.doctor.ColumnExclusion;
+import dev.penstock.replicator.doctor.ColumnInclusion;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What it takes to leave columns of a table out of the publication. Stateless. */
+/** What it takes to leave columns of a table out of the publication, or to publish them again. Stateless. */
 public final class ColumnList {
 
     /**
@@ -121,9 +122,32 @@ public final class ColumnList {
                                 columns, later(admin, publication).getOrDefault(name.text(), List.of())))) {
             return new TableAlteration(List.of(), obstacles);
         }
-        PublicationFacts facts = new PublicationFacts(
-                publication, false, List.of(), new PublishedTables(shapes, view).facts(), Map.of());
-        return new TableAlteration(facts.columnListStatements(name.text(), exclusion.remaining(columns)), List.of());
+        return listing(publication, new PublishedTables(shapes, view), name, exclusion.remaining(columns));
+    }
+
+    /** Returns what it takes to publish columns that the table's list leaves out. Reads the catalog, and changes nothing. Blocks. */
+    public static TableAlteration with(PgSettings settings, TableName name, List<String> columns) throws SourceFault {
+        try (Connection admin = PgConnections.admin(settings.forInspection())) {
+            PgTableShapes shapes = new PgTableShapes(admin, settings.publication());
+            CatalogView view = shapes.published(Set.of());
+            TableShape table = view.table(name).filter(TableShape::published).orElse(null);
+            if (table == null) {
+                return new TableAlteration(List.of(), List.of("no such table in the publication: " + name.text()));
+            }
+            ColumnInclusion inclusion =
+                    new ColumnInclusion(admin.getMetaData().getDatabaseMajorVersion(), table, columns);
+            return inclusion.obstacles().isEmpty() && !table.publishedColumns().containsAll(columns)
+                    ? listing(settings.publication(), new PublishedTables(shapes, view), name, inclusion.list())
+                    : new TableAlteration(List.of(), inclusion.obstacles());
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "reading the published columns");
+        }
+    }
+
+    private static TableAlteration listing(
+            String publication, PublishedTables tables, TableName name, List<String> columns) {
+        PublicationFacts facts = new PublicationFacts(publication, false, List.of(), tables.facts(), Map.of());
+        return new TableAlteration(facts.columnListStatements(name.text(), columns), List.of());
     }
 
     /**

@@ -79,30 +79,14 @@ public final class TableLookup {
             boolean partitioned) {}
 
     DatabaseState find(TableName wanted, int oid) throws SourceFault, BackfillRefused {
-        String schema = wanted.schema();
-        String table = wanted.table();
-        String name = schema + "." + table;
         try {
-
             TableShape found = shapes.describe(Set.of(oid), List.of())
                     .table(wanted)
-                    .orElseThrow(() -> new BackfillRefused("table " + name + " does not exist"
-                            + (table.indexOf('.') < 0
-                                    ? ""
-                                    : ": there is no " + SqlText.table(wanted)
-                                            + "; a schema with a dot in its name has to be written in double quotes")));
-            if (!found.published()) {
-                throw unpublished(schema, table, found.kind());
-            }
-            if (!found.publishedColumns().containsAll(found.keyColumns())) {
-                throw new BackfillRefused(
-                        "publication '" + settings.publication() + "' leaves out a column of the key of table " + name
-                                + ": its rows cannot be matched with their changes");
-            }
-
+                    .orElseThrow(() -> new BackfillRefused(missing(wanted)));
+            requirePublished(found, settings.publication());
             return facts(found);
         } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "looking up table " + name);
+            throw SqlFaults.of(e, settings, "looking up table " + wanted.schema() + "." + wanted.table());
         }
     }
 
@@ -117,17 +101,46 @@ public final class TableLookup {
                 Integer.toUnsignedLong(oid)));
     }
 
-    private BackfillRefused unpublished(String schema, String table, char kind) {
-        if (kind != 'r' && kind != 'p') {
-            return new BackfillRefused(schema + "." + table + " is no table: only tables have changes that follow");
+    static String missing(TableName wanted) {
+        return "table " + wanted.schema() + "." + wanted.table() + " does not exist"
+                + (wanted.table().indexOf('.') < 0
+                        ? ""
+                        : ": there is no " + SqlText.table(wanted)
+                                + "; a schema with a dot in its name has to be written in double quotes");
+    }
+
+    /** Refuses a table whose changes are not sent under its own name and with its key. */
+    static void requirePublished(TableShape table, String publication) throws BackfillRefused {
+        String name = table.name().schema() + "." + table.name().table();
+        if (!table.published()) {
+            throw new BackfillRefused(unpublished(table, name, publication));
         }
-        String alter = "ALTER PUBLICATION " + SqlFaults.quoted(settings.publication());
-        return new BackfillRefused("table " + schema + "." + table + " is not in publication '" + settings.publication()
-                + "', so that its changes would not follow: "
-                + (kind == 'p'
-                        ? "if its partitions are, start a backfill of each, or " + alter
-                                + " SET (publish_via_partition_root = true)"
-                        : alter + " ADD TABLE " + SqlFaults.quoted(schema) + "." + SqlFaults.quoted(table)));
+        if (!table.publishedColumns().containsAll(table.keyColumns())) {
+            throw new BackfillRefused("publication '" + publication + "' leaves out a column of the key of table "
+                    + name + ": its rows cannot be matched with their changes");
+        }
+    }
+
+    private static String unpublished(TableShape table, String name, String publication) {
+        if (!table.isTable()) {
+            return name + " is no table: only tables have changes that follow";
+        }
+        boolean isSent = table.membership().terms() != 0;
+        if (isSent && table.key().partitioned() && table.partitions().isEmpty()) {
+            return "table " + name + " has no partitions, and so no rows";
+        }
+        if (isSent && !table.key().partitioned() && table.isPartition()) {
+            return "the changes of partition " + name + " have the name of a table above it: start a backfill of "
+                    + table.ancestors().getLast().name().text();
+        }
+        if (isSent && table.key().partitioned()) {
+            return "the changes of table " + name
+                    + " have the names of its partitions: start the backfill again, which then copies those";
+        }
+        return "table " + name + " is not in publication '" + publication + "', so that its changes would not follow: "
+                + (table.key().partitioned() ? "if its partitions are, start a backfill of each, or " : "")
+                + "ALTER PUBLICATION " + SqlFaults.quoted(publication) + " ADD TABLE "
+                + table.name().sql();
     }
 
     /** Refuses a table whose rows a backfill could not match with their changes. */

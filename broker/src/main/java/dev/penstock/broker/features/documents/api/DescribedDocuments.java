@@ -50,7 +50,10 @@ record DescribedDocuments(
         Optional<List<String>> oversized,
 
         @Doc("What the checks have found, in the response to a change.")
-        Optional<List<String>> warnings) {
+        Optional<List<String>> warnings,
+
+        @Safe @Doc("The groups, webhooks and sinks that read it, in the response to a request for it alone.")
+        Optional<List<String>> readers) {
 
     static final class Settings extends SettingMembers.Shown {
         Settings() {
@@ -78,6 +81,14 @@ record DescribedDocuments(
             @Safe @Doc("The condition, for people.") String on) {}
 
     static DescribedDocuments of(DocumentStatus status, List<String> warnings) {
+        return of(status, warnings, Optional.empty());
+    }
+
+    static DescribedDocuments readBy(DocumentStatus status, List<String> readers) {
+        return of(status, List.of(), Optional.of(readers));
+    }
+
+    private static DescribedDocuments of(DocumentStatus status, List<String> warnings, Optional<List<String>> readers) {
         DocumentDefinition definition = status.stored().definition();
 
         DocumentProgress progress = status.progress();
@@ -93,7 +104,8 @@ record DescribedDocuments(
                 status.lagMillis() / 1e3,
                 progress.problem().map(DocumentProgress.Problem::text),
                 Optional.of(progress.oversized().keys()).filter(keys -> !keys.isEmpty()),
-                Optional.of(warnings).filter(texts -> !texts.isEmpty()));
+                Optional.of(warnings).filter(texts -> !texts.isEmpty()),
+                readers);
     }
 
     private static State stateOf(DocumentStatus status) {

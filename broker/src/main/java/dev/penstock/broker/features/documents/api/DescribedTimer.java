@@ -50,7 +50,10 @@ record DescribedTimer(
         Optional<Long> overdue,
 
         @Doc("What the checks have found, in the response to a change.")
-        Optional<List<String>> warnings) {
+        Optional<List<String>> warnings,
+
+        @Safe @Doc("The groups, webhooks and sinks that read it, in the response to a request for it alone.")
+        Optional<List<String>> readers) {
     static final class Settings extends SettingMembers.Shown {
         Settings() {
             super(TimerSettings.ALL, untagged(TimerSettings.ALL));
@@ -70,6 +73,15 @@ record DescribedTimer(
     }
 
     static DescribedTimer of(DocumentStatus status, Optional<Long> overdue, List<String> warnings) {
+        return of(status, overdue, warnings, Optional.empty());
+    }
+
+    static DescribedTimer readBy(DocumentStatus status, List<String> readers) {
+        return of(status, Optional.empty(), List.of(), Optional.of(readers));
+    }
+
+    private static DescribedTimer of(
+            DocumentStatus status, Optional<Long> overdue, List<String> warnings, Optional<List<String>> readers) {
         DocumentDefinition definition = status.stored().definition();
 
         return new DescribedTimer(
@@ -85,7 +97,8 @@ record DescribedTimer(
                 status.progress().problem().map(DocumentProgress.Problem::text),
                 Optional.of(status.progress().oversized().keys()).filter(keys -> !keys.isEmpty()),
                 overdue,
-                Optional.of(warnings).filter(texts -> !texts.isEmpty()));
+                Optional.of(warnings).filter(texts -> !texts.isEmpty()),
+                readers);
     }
 
     private static TimerState stateOf(DocumentStatus status) {

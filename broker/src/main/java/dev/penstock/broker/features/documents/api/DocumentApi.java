@@ -10,6 +10,7 @@ import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.settings.SettingValues;
+import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.broker.features.documents.DocumentFinding;
 import dev.penstock.broker.features.documents.DocumentRequest;
 import dev.penstock.broker.features.documents.DocumentService;
@@ -129,8 +130,8 @@ public record DocumentApi(DocumentService documents, DefaultStream defaultStream
                         .parameters(DocumentsPath.class)
                         .returns(200, DescribedDocuments.class, "The definition.")
                         .fails(NOT_FOUND)
-                        .handle(call -> readers.read(() -> Reply.ok(DescribedDocuments.of(
-                                documents.named(call.parameters().documents()), List.of()))))
+                        .handle(call ->
+                                readers.read(() -> describe(call.parameters().documents())))
                         .onLeader(Repeat.SAFE),
                 API.delete("/v1/documents/{documents}", Access.admin())
                         .named("deleteDocuments", "Delete a definition. The stored documents stay in the stream.")
@@ -245,5 +246,10 @@ public record DocumentApi(DocumentService documents, DefaultStream defaultStream
                             + HttpFailure.shown(name) + "'");
         }
         return name;
+    }
+
+    private Reply<DescribedDocuments> describe(String name) {
+        DocumentStatus status = documents.named(name);
+        return Reply.ok(DescribedDocuments.readBy(status, documents.readersOf(status)));
     }
 }

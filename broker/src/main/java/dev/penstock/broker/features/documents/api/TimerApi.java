@@ -11,6 +11,7 @@ import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.settings.SettingValues;
+import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.broker.features.documents.DocumentFinding;
 import dev.penstock.broker.features.documents.DocumentRequest;
 import dev.penstock.broker.features.documents.DocumentService;
@@ -110,8 +111,8 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                         .parameters(TimerPath.class)
                         .returns(200, DescribedTimer.class, "The timer.")
                         .fails(NOT_FOUND)
-                        .handle(call -> readers.read(() -> Reply.ok(
-                                DescribedTimer.of(timers.named(call.parameters().timer())))))
+                        .handle(call ->
+                                readers.read(() -> describe(call.parameters().timer())))
                         .onLeader(Repeat.SAFE),
                 API.delete("/v1/timers/{timer}", Access.admin())
                         .named("deleteTimer", "Delete a timer. Its firings stay in the stream.")
@@ -121,6 +122,11 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                         .handle(call ->
                                 timers.remove(call.parameters().timer()).thenApply(Reply.noContent()::withLogIndex))
                         .onLeader(Repeat.NEVER));
+    }
+
+    private Reply<DescribedTimer> describe(String name) {
+        DocumentStatus status = timers.named(name);
+        return Reply.ok(DescribedTimer.readBy(status, timers.readersOf(status)));
     }
 
     private Stream<Route> ofDatabase() {

@@ -21,6 +21,7 @@ import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
+import dev.penstock.broker.features.sources.BackfillCheck;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.BackfillApi;
@@ -133,9 +134,10 @@ record CreationApi(
                                 "Show which tables a backfill would copy, and who would get their rows.")
                         .body(PreviewBackfillRequest.class)
                         .returns(200, BackfillPreview.class, "The tables and the recipients.")
-                        .fails(UNKNOWN_STREAM)
-                        .handle(call -> readers.read(() -> Reply.ok(preview(call.body()))))
-                        .onLeader(Repeat.SAFE));
+                        .fails(UNKNOWN_STREAM, ErrorCode.SOURCE_CONFLICT)
+                        .handle(call -> preview(call.body()).thenApply(Reply::ok))
+                        .onLeader(Repeat.SAFE)
+                        .waiting(exchange -> BackfillCheck.PATIENCE_MILLIS));
     }
 
     private CompletableFuture<Reply<Group>> create(NewGroup request, JsonNode body) {
@@ -270,17 +272,29 @@ record CreationApi(
         return Reply.of(created.existed() ? 200 : 201, body).withLogIndex(created.logIndex());
     }
 
-    private BackfillPreview preview(PreviewBackfillRequest request) {
+    private CompletableFuture<BackfillPreview> preview(PreviewBackfillRequest request) {
         if (request.table().isPresent() && request.filter().isPresent()) {
             throw HttpFailure.invalid("expected either 'table' or 'filter', but got both");
         }
-        String stream = request.stream().orElseGet(defaultStream::required);
-        backfills.checkSource(stream);
-        EventFilter filter = request.filter().orElse(EventFilter.ALL);
-        List<String> tables = request.table()
-                .map(text -> BackfillApi.tables(backfills, stream, text))
-                .orElseGet(() -> GroupBackfill.tables(backfills, stream, filter, "group"));
-        return new BackfillPreview(
-                tables, request.table().isPresent() ? backfills.recipients(stream, tables) : BackfillRecipients.NONE);
+        return readers.read(() -> {
+                    String stream = request.stream().orElseGet(defaultStream::required);
+                    backfills.checkSource(stream);
+                    return stream;
+                })
+                .thenCompose(stream -> request.table()
+                        .map(table -> previewTable(stream, table))
+                        .orElseGet(() -> readers.read(() -> new BackfillPreview(
+                                GroupBackfill.tables(
+                                        backfills, stream, request.filter().orElse(EventFilter.ALL), "group"),
+                                BackfillRecipients.NONE))));
+    }
+
+    private CompletableFuture<BackfillPreview> previewTable(String stream, String table) {
+        return BackfillApi.find(backfills, readers, stream, table)
+                .thenCompose(found -> readers.read(() -> {
+                    BackfillRecipients recipients = backfills.recipients(stream, found.tables());
+                    backfills.check().requireForAny(found, recipients);
+                    return new BackfillPreview(found.tables(), recipients);
+                }));
     }
 }

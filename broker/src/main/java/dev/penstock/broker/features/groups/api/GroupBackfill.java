@@ -22,9 +22,17 @@ public record GroupBackfill(BackfillService backfills, String name, String strea
         PACED
     }
 
-    /** @param repeated whether the group existed before the request */
+    /**
+     * Asks Postgres for partitions, because the source may not have seen a table that was published a moment ago.
+     *
+     * @param repeated whether the group existed before the request
+     */
     public CompletableFuture<List<Long>> start(boolean repeated) {
-        return backfills.exclusive().startOnce(name, tables, wanted == Wanted.PACED, repeated);
+        return backfills
+                .check()
+                .find(stream, tables, false)
+                .thenCompose(found ->
+                        backfills.exclusive().startOnce(name, found.tables(), wanted == Wanted.PACED, repeated));
     }
 
     /**

@@ -89,7 +89,9 @@ record Cluster(
                 report.featureLevel(),
                 report.mayFail(),
                 report.history().map(Cluster::historyOf),
-                report.nodes().stream().map(ClusterNode::of).toList(),
+                report.nodes().stream()
+                        .map(node -> ClusterNode.of(node, report.unfit()))
+                        .toList(),
                 report.sources().stream().map(Cluster::progressOf).toList(),
                 report.skippedEntries().stream()
                         .map(entry -> new SkippedEntry(entry.term(), entry.index()))

@@ -15,6 +15,7 @@ import dev.penstock.broker.http.bind.Words;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,9 @@ record ClusterNode(
 
         @Safe @Doc("Whether the node follows the leader closely enough to count for the majority.")
         boolean inStep,
+
+        @Safe @Doc("Why a transfer of the leadership to this node is refused, although it is in step.")
+        Optional<String> cannotLead,
 
         @Safe @Doc("Committed entries that the node has not applied.") @Nullable
         Long lagEntries,
@@ -81,7 +85,7 @@ record ClusterNode(
             @Safe @As(Codecs.Offset.class) long endOffset,
             @Safe String digest) {}
 
-    static ClusterNode of(ClusterReport.Node node) {
+    static ClusterNode of(ClusterReport.Node node, Map<String, String> unfit) {
         Optional<NodeStatus> status = node.status();
         Optional<Progress> raft = status.map(NodeStatus::raft);
         Optional<Program> program = status.map(NodeStatus::program);
@@ -105,6 +109,7 @@ record ClusterNode(
                 build.map(Build::version).orElse(null),
                 build.map(Build::commit).orElse(null),
                 node.inStep(),
+                Optional.ofNullable(unfit.get(node.id())),
                 node.lagEntries().isPresent() ? node.lagEntries().getAsLong() : null,
                 program.map(Program::upMillis).map(up -> up / 1_000).orElse(null),
                 details.map(known -> diskOf(known.disk(), known.speed().stalled()))

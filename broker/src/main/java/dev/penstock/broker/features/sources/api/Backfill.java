@@ -63,7 +63,8 @@ record Backfill(
     record Begun(
             BackfillRecipients recipients,
 
-            @Doc("Only when a pattern is started: the backfill of each table. The other members describe the first.")
+            @Doc(
+                    "Only when a pattern or several partitions are started: the backfill of each table. The other members describe the first.")
             @Like(ObjectNode.class)
             @JsonInclude(JsonInclude.Include.NON_EMPTY)
             List<Backfill> backfills) {}

@@ -5,8 +5,11 @@ import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Risk;
+import dev.penstock.broker.features.sources.BackfillCheck;
+import dev.penstock.broker.features.sources.BackfillCheck.Found;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.sources.ExclusiveBackfills;
 import dev.penstock.broker.features.sources.MissedBackfills;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.As;
@@ -82,7 +85,8 @@ public final class BackfillApi {
                         .returns(200, Backfill.class, "The same backfill already runs.")
                         .returns(201, Backfill.class, "The backfill is queued.")
                         .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP, ErrorCode.RISK_NOT_ACCEPTED)
-                        .handle(call -> start(call.parameters().source(), call.body())),
+                        .handle(call -> start(call.parameters().source(), call.body()))
+                        .waiting(exchange -> BackfillCheck.PATIENCE_MILLIS),
                 ofSource("GET", "/backfills", Access.monitor())
                         .named("listBackfills", "List the backfills of a source, sorted by number.")
                         .returns(200, Backfills.class, "The backfills, with at least the last 128 that have ended.")
@@ -113,39 +117,47 @@ public final class BackfillApi {
     }
 
     private CompletableFuture<Reply<Backfill>> start(String source, StartBackfillRequest request) {
-        String table = request.table();
-        String where = request.where();
-        int rate = request.rowsPerSecond().orElse(0);
-        if (request.group().isPresent()) {
-            return startForGroup(source, request.group().get(), table, where, rate, request.paced());
-        }
-        if (request.paced()) {
+        if (request.paced() && request.group().isEmpty()) {
             throw HttpFailure.invalid(
                     "expected 'group' with 'paced', because a backfill follows the pace of one group");
         }
+        return find(backfills, readers, source, request.table())
+                .thenCompose(found -> request.group()
+                        .map(group -> startForGroup(source, group, request, found))
+                        .orElseGet(() -> startForAll(source, request, found)));
+    }
+
+    private CompletableFuture<Reply<Backfill>> startForAll(String source, StartBackfillRequest request, Found found) {
+        String where = request.where();
+        int rate = request.rowsPerSecond().orElse(0);
         return readers.read(() -> {
-                    List<String> tables = tables(backfills, source, table);
+                    List<String> tables = found.tables();
                     BackfillRecipients recipients = backfills.recipients(source, tables);
+                    backfills.check().require(found, tables, recipients, where);
                     recipients.requireOne(request.accept().orElse(List.of()));
                     return new Plan(
                             tables, recipients, backfills.list(source), backfills.missed(source, tables, where));
                 })
                 .thenCompose(plan -> backfills
                         .startEach(source, plan.tables(), where, rate, plan.known(), plan.missed())
-                        .thenApply(started -> started(source, started, isPattern(table), plan.recipients())));
+                        .thenApply(started -> started(source, started, found.ofPattern(), plan.recipients())));
     }
 
     private CompletableFuture<Reply<Backfill>> startForGroup(
-            String source, String group, String table, String where, int rate, boolean paced) {
+            String source, String group, StartBackfillRequest request, Found found) {
+        String where = request.where();
         return readers.read(() -> backfills.list(source))
-                .thenCompose(known -> readers.read(() -> backfills
-                                .exclusive()
-                                .target(source, group, tables(backfills, source, table), where, paced))
+                .thenCompose(known -> readers.read(() -> {
+                            ExclusiveBackfills.Target target =
+                                    backfills.exclusive().target(source, group, found.tables(), where, request.paced());
+                            backfills.check().require(found, target.tables(), target.recipients(), where);
+                            return target;
+                        })
                         .thenCompose(target -> backfills
                                 .exclusive()
-                                .start(target, where, rate, paced, known)
+                                .start(target, where, request.rowsPerSecond().orElse(0), request.paced(), known)
                                 .thenApply(
-                                        started -> started(source, started, isPattern(table), target.recipients()))));
+                                        started -> started(source, started, found.ofPattern(), target.recipients()))));
     }
 
     private record Plan(
@@ -157,7 +169,7 @@ public final class BackfillApi {
         int status = all.stream().allMatch(BackfillService.Started::existed) ? 200 : 201;
         long logIndex =
                 all.stream().mapToLong(BackfillService.Started::logIndex).max().orElseThrow();
-        List<Backfill> each = ofPattern
+        List<Backfill> each = ofPattern || all.size() > 1
                 ? all.stream().map(one -> shown(source, one.backfill())).toList()
                 : List.of();
         Optional<Backfill.Begun> begun = Optional.of(new Backfill.Begun(recipients, each));
@@ -165,14 +177,23 @@ public final class BackfillApi {
                 .withLogIndex(logIndex);
     }
 
-    /** Returns the table of this name, or the published tables that this pattern matches. Never empty. */
-    public static List<String> tables(BackfillService backfills, String source, String text) {
+    /** Completes with the tables that a backfill of this name or pattern would read. They are at least one. */
+    public static CompletableFuture<Found> find(
+            BackfillService backfills, ReaderPool readers, String source, String text) {
+        return readers.read(() -> tables(backfills, source, text))
+                .thenCompose(tables -> backfills.check().find(source, tables, isPattern(text)));
+    }
+
+    private static List<String> tables(BackfillService backfills, String source, String text) {
         if (!isPattern(text)) {
             return List.of(checkedTable(text).text());
         }
         backfills.checkSource(source);
-        List<String> tables = backfills.tables(
-                source, new TableFilter(List.of(TablePattern.parseOrPublic(text).text())));
+        TableFilter pattern =
+                new TableFilter(List.of(TablePattern.parseOrPublic(text).text()));
+        List<String> tables = Stream.concat(
+                        backfills.tables(source, pattern).stream(), backfills.partitioned(source, pattern).stream())
+                .toList();
         if (tables.isEmpty()) {
             throw HttpFailure.invalid("expected a pattern that matches a table which source '" + source
                     + "' publishes, but got '" + HttpFailure.shown(text) + "'");

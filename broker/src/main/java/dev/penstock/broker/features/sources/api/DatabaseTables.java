@@ -42,7 +42,12 @@ record DatabaseTables(
             @Safe List<DatabaseColumn> columns) {}
 
     record DatabaseColumn(
-            @Safe String name, @Safe String type, @Safe boolean nullable) {}
+            @Safe String name,
+            @Safe String type,
+            @Safe boolean nullable,
+
+            @Safe @Doc("True if the publication lists the table's columns without this one, which is not generated.")
+            boolean excluded) {}
 
     static DatabaseTables of(TableList list) {
         List<DatabaseTable> tables =
@@ -61,7 +66,8 @@ record DatabaseTables(
                 table.estimatedRows().isPresent() ? table.estimatedRows().getAsLong() : null,
                 table.problem().orElse(null),
                 table.columns().stream()
-                        .map(column -> new DatabaseColumn(column.name(), column.type(), column.nullable()))
+                        .map(column ->
+                                new DatabaseColumn(column.name(), column.type(), column.nullable(), column.excluded()))
                         .toList());
     }
 }

@@ -50,6 +50,9 @@ final class DoctorApi {
     private static final String COST_OF_COLUMN_LIST =
             "The publication then lists the table's other columns. A column that is added later is not published until you add it to that list, and the alert columns_unpublished names it. Postgres refuses to drop a listed column or to change its type, and DROP COLUMN with CASCADE takes the table out of the publication. Earlier events keep their values.";
 
+    private static final String COST_OF_INCLUSION =
+            "Every reader of the table then gets the values, unless its transform hides them. Earlier events stay without them, and a backfill brings those of the existing rows. If the statement lists no columns, those that are added later are published too.";
+
     /** The limit of Postgres. */
     static final int MAX_COLUMNS = 1_600;
 
@@ -123,8 +126,17 @@ final class DoctorApi {
             @Doc("Return the statements, and run none.") @Default("false")
             boolean dryRun) {}
 
+    record IncludeColumnsRequest(@JsonUnwrapped ExcludeColumnsRequest of) {}
+
     record ExcludedColumns(
             @Doc("There are none if the columns were not published.")
+            List<String> statements,
+
+            @Doc("False after a dry run.") boolean applied,
+            @Doc("Sentences for people.") String cost) {}
+
+    record IncludedColumns(
+            @Doc("There are none if the columns were published.")
             List<String> statements,
 
             @Doc("False after a dry run.") boolean applied,
@@ -141,7 +153,8 @@ final class DoctorApi {
     }
 
     List<Route> routes() {
-        return Stream.concat(ofDatabases(), ofSources())
+        return Stream.of(ofDatabases(), ofSources(), ofColumns())
+                .flatMap(routes -> routes)
                 .map(route -> route.waiting(exchange -> EXAMINATION_MILLIS))
                 .toList();
     }
@@ -197,7 +210,11 @@ final class DoctorApi {
                         .body(AddTablesRequest.class)
                         .returns(200, AddedTables.class, "The tables are published. Existing rows need a backfill.")
                         .handle(call -> publish(call.parameters().source(), call.body()))
-                        .onLeader(Repeat.SAFE),
+                        .onLeader(Repeat.SAFE));
+    }
+
+    private Stream<Route> ofColumns() {
+        return Stream.of(
                 command("replica-identity")
                         .named("setFullIdentity", """
                                 Give tables and their partitions REPLICA IDENTITY FULL, all or none. Their updates and deletes then have \
@@ -214,6 +231,13 @@ final class DoctorApi {
                         .returns(200, ExcludedColumns.class, "The statements and their cost.")
                         .fails(ErrorCode.RISK_NOT_ACCEPTED)
                         .handle(this::excludeColumns)
+                        .onLeader(Repeat.SAFE),
+                command("include-columns")
+                        .named("includeColumns", "Publish columns that the publication leaves out.")
+                        .body(IncludeColumnsRequest.class)
+                        .returns(200, IncludedColumns.class, "The statements and their effect.")
+                        .handle(call -> includeColumns(
+                                call.parameters().source(), call.body().of()))
                         .onLeader(Repeat.SAFE));
     }
 
@@ -262,6 +286,14 @@ final class DoctorApi {
                         request.dryRun())
                 .thenApply(statements ->
                         Reply.ok(new ExcludedColumns(statements, !request.dryRun(), COST_OF_COLUMN_LIST)));
+    }
+
+    private CompletableFuture<Reply<IncludedColumns>> includeColumns(String source, ExcludeColumnsRequest request) {
+        TableName table = BackfillApi.checkedTable(request.table());
+        return doctor.includeColumns(
+                        source, table, request.columns(), request.as().map(OtherRole::account), request.dryRun())
+                .thenApply(
+                        statements -> Reply.ok(new IncludedColumns(statements, !request.dryRun(), COST_OF_INCLUSION)));
     }
 
     private static Reply<DoctorReport> report(SourceDoctor.Examined examined) {
