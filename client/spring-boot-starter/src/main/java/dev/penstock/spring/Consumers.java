@@ -95,10 +95,7 @@ final class Consumers implements SmartLifecycle {
                         listener.name() + " gets no " + missing + " until the filter of its group names these actions");
             }
         };
-        GroupConsumer consumer = found.consumer(
-                listener.group(),
-                listener.actions().guarding(listener.name(), listener.handler()),
-                options.onGroup(check));
+        GroupConsumer consumer = found.consumer(listener.group(), listener.handler(), options.onGroup(check));
         byGroup.put(listener.group(), consumer);
         Thread.ofPlatform()
                 .name("penstock-" + listener.group())

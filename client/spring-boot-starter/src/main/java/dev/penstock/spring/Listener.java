@@ -52,7 +52,7 @@ record Listener(String group, Actions actions, ConsumeOptions options, MessageHa
                     group,
                     actions,
                     with(options, placeholders.apply(annotation.concurrency())),
-                    handler(bean, method, actions, mapper),
+                    actions.guarding(nameOf(method), handler(bean, method, mapper)),
                     method);
         } catch (IllegalArgumentException | IllegalStateException | RowMappingException e) {
             throw new IllegalStateException(nameOf(method) + " cannot be used: " + e.getMessage(), e);
@@ -103,21 +103,16 @@ record Listener(String group, Actions actions, ConsumeOptions options, MessageHa
         return Actions.of(named, !EVENT_TYPES.containsAll(types), types.stream().anyMatch(EVENT_TYPES::contains));
     }
 
-    private static MessageHandler handler(Object bean, Method method, Actions actions, Supplier<EventMapper> mapper) {
+    private static MessageHandler handler(Object bean, Method method, Supplier<EventMapper> mapper) {
         List<Function<Message, Object>> arguments = IntStream.range(0, method.getParameterCount())
                 .mapToObj(index -> argument(new MethodParameter(method, index), AopUtils.getTargetClass(bean), mapper))
                 .toList();
         Method callable = AopUtils.selectInvocableMethod(method, bean.getClass());
         callable.setAccessible(true);
-        return message -> {
-            actions.refusal(message.event()).ifPresent(reason -> {
-                throw new IllegalStateException(nameOf(method) + " " + reason);
-            });
-            invoke(
-                    bean,
-                    callable,
-                    arguments.stream().map(one -> one.apply(message)).toArray());
-        };
+        return message -> invoke(
+                bean,
+                callable,
+                arguments.stream().map(one -> one.apply(message)).toArray());
     }
 
     private static void invoke(Object bean, Method method, Object[] arguments) throws Exception {

@@ -30,10 +30,6 @@ public final class TestListeners {
                             + listeners.byGroup().keySet());
         }
         listener.check(node.client().group(group));
-        return node.drain(
-                group,
-                listener.actions().guarding(listener.name(), listener.handler()),
-                listener.options().around(),
-                requireCommit);
+        return node.drain(group, listener.handler(), listener.options().around(), requireCommit);
     }
 }

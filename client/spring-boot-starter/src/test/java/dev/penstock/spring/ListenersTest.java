@@ -9,6 +9,7 @@ import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Event;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.Reject;
 import dev.penstock.client.SampleMessage;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -242,7 +243,9 @@ class ListenersTest {
                 .action("delete")
                 .build();
 
-        assertThatThrownBy(() -> listener.handler().handle(delete)).hasMessageContaining("has the action delete");
+        assertThatThrownBy(() -> listener.handler().handle(delete))
+                .isInstanceOf(Reject.class)
+                .hasMessageContaining("has the action delete");
 
         assertThat(context.getBean(Good.class).seen).isEmpty();
     }
