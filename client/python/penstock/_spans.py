@@ -8,6 +8,7 @@ from typing import Any
 
 from ._calls import Wrapped
 from ._events import Message
+from ._verdicts import RetryLater, verdict_in
 
 _API = "opentelemetry.trace"
 
@@ -51,7 +52,16 @@ class _Traced(Wrapped):
         if isinstance(event, dict) and {"id", "offset", "metadata"} <= event.keys():
             attributes["messaging.message.id"] = message.event.id
         with self.tracer.start_as_current_span(f"process {self.group}", _w3c().extract(carrier), self.kind, attributes):
-            super().call(message, finish)
+            try:
+                super().call(message, finish)
+            except Exception as error:
+                if not isinstance(verdict_in(error), RetryLater):
+                    raise
+                postponed = error
+            else:
+                return
+        # Within the span it would count as a failure.
+        raise postponed
 
 
 def _member(json: object, name: str) -> object:

@@ -1,5 +1,6 @@
 import type {Handler} from './around.js';
 import type {ChangeEvent} from './events.js';
+import {asksToRetryLater} from './verdicts.js';
 
 // All copies of @opentelemetry/api 1.x in a process work together through these two symbols. An import of that package would
 // fail in the bundler of an application that lacks it.
@@ -71,8 +72,10 @@ export function traced<E>(group: string, handler: Handler<E>): Handler<E> {
             // A query of Prisma that the handler returns begins only when it is awaited, so that happens inside the span.
             await context.with(parent.setValue(SPAN, span), async () => { await handler(event, message); });
         } catch (error) {
-            span.recordException(error instanceof Error || typeof error === 'string' ? error : typeof error);
-            span.setStatus({code: ERROR});
+            if (!asksToRetryLater(error)) {
+                span.recordException(error instanceof Error || typeof error === 'string' ? error : typeof error);
+                span.setStatus({code: ERROR});
+            }
             throw error;
         } finally {
             span.end();

@@ -54,18 +54,30 @@ export interface Failure {
     error?: string | undefined;
 }
 
+type Verdict = Error & {[REQUEST]: Failure['request']; delayMillis?: number};
+
 /** The outermost `Reject` or `RetryLater` among the error and its causes decides. */
-export function failureOf(error: unknown, deliveryCount: number): Failure {
-    const delayMillis = redeliveryMillis(deliveryCount);
+function verdictIn(error: unknown): Verdict | undefined {
     const seen = new Set<unknown>();
     for (let one = error; one instanceof Error && !seen.has(one); one = one.cause) {
         seen.add(one);
-        const {[REQUEST]: request, delayMillis: asked = delayMillis} = one as {[REQUEST]?: Failure['request']; delayMillis?: number};
-        if (request !== undefined) {
-            return {request, delayMillis: asked, error: described(one.message || one.name)};
+        if (REQUEST in one) {
+            return one as Verdict;
         }
     }
-    return {request: 'nack', delayMillis, error: described(error)};
+    return undefined;
+}
+
+export function asksToRetryLater(error: unknown): boolean {
+    return verdictIn(error)?.[REQUEST] === 'retry-later';
+}
+
+export function failureOf(error: unknown, deliveryCount: number): Failure {
+    const delayMillis = redeliveryMillis(deliveryCount);
+    const verdict = verdictIn(error);
+    return verdict === undefined
+        ? {request: 'nack', delayMillis, error: described(error)}
+        : {request: verdict[REQUEST], delayMillis: verdict.delayMillis ?? delayMillis, error: described(verdict.message || verdict.name)};
 }
 
 /** Returns the body of the request that reports a failure. */

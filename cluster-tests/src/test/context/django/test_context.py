@@ -18,7 +18,7 @@ from opentelemetry.sdk.trace import ReadableSpan, TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
-from penstock import Message
+from penstock import Message, Reject, RetryLater
 from penstock.testing import ThrowawayNode
 from psycopg.sql import SQL
 from shop.models import Order
@@ -102,6 +102,18 @@ def test_should_begin_a_trace_and_mark_a_failure(penstock: ThrowawayNode, tracep
 
     assert (span.parent, span.events[0].attributes["exception.type"]) == (None, "ZeroDivisionError")
     assert not span.status.is_ok
+
+
+@pytest.mark.parametrize(("error", "is_ok"), [(RetryLater(60), True), (OSError(), True), (Reject("never"), False)])
+def test_should_mark_no_failure_for_retry_later(penstock: ThrowawayNode, error: Exception, *, is_ok: bool) -> None:
+    Order.objects.create()
+
+    def handler(_: Message) -> None:
+        raise error from RetryLater(60)
+
+    span = handled(penstock, handler)
+
+    assert (span.status.is_ok, not span.events) == (is_ok, is_ok)
 
 
 def test_should_cover_each_kind_of_write_in_autocommit(penstock: ThrowawayNode, as_ann: Request) -> None:

@@ -4,7 +4,7 @@ import {context, createTraceState, SpanKind, SpanStatusCode, trace} from '@opent
 import {AsyncLocalStorageContextManager} from '@opentelemetry/context-async-hooks';
 import {InMemorySpanExporter, SimpleSpanProcessor, TracerProvider, type ReadableSpan} from '@opentelemetry/sdk-trace';
 import {PrismaPg} from '@prisma/adapter-pg';
-import {PenstockClient, type Handler} from 'penstock-client';
+import {PenstockClient, Reject, RetryLater, type Handler} from 'penstock-client';
 import {withContext} from 'penstock-client/prisma';
 import {drain} from 'penstock-client/testing';
 import {PrismaClient} from '../build/prisma/client.js';
@@ -62,6 +62,18 @@ test.each([null, 7, '00-nonsense'])('begins a trace and marks a failure if trace
     const span = await tracer.startActiveSpan('worker', () => handled(() => { throw new Error('no mail'); }));
 
     expect(span).toMatchObject({parentSpanContext: undefined, status: {code: SpanStatusCode.ERROR}, events: [{attributes: {'exception.message': 'no mail'}}]});
+});
+
+test.each([
+    [new RetryLater(60_000), SpanStatusCode.UNSET],
+    [new Error('wrapped', {cause: new RetryLater(60_000)}), SpanStatusCode.UNSET],
+    [new Reject('never', {cause: new RetryLater(60_000)}), SpanStatusCode.ERROR],
+])('marks no failure if the handler asks for a later delivery: %s', async (error, code) => {
+    await prisma.order.create(ORDER);
+
+    const span = await handled(() => { throw error; });
+
+    expect(span?.status.code).toBe(code);
 });
 
 test('covers each kind of write outside a transaction', async () => {

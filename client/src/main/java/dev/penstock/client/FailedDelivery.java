@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a delivery without success is reported. Receipts with equal ones share a request.
@@ -35,18 +36,23 @@ record FailedDelivery(Request request, Duration delay, String error) {
         error = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARACTERS));
     }
 
-    /** The outermost {@link Reject} or {@link RetryLater} among the exception and its causes decides, because proxies and futures wrap them. */
     static FailedDelivery of(Message message, Throwable thrown) {
+        return switch (verdictIn(thrown)) {
+            case RetryLater later -> new FailedDelivery(Request.RETRY_LATER, later.delay(), reasonOf(later));
+            case Reject reject -> new FailedDelivery(Request.REJECT, backoff(message), reasonOf(reject));
+            case null, default -> counted(message, thrown);
+        };
+    }
+
+    /** The outermost {@link Reject} or {@link RetryLater} among the exception and its causes decides, because proxies and futures wrap them. */
+    static @Nullable Throwable verdictIn(Throwable thrown) {
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Throwable one = thrown; one != null && seen.add(one); one = one.getCause()) {
-            if (one instanceof RetryLater later) {
-                return new FailedDelivery(Request.RETRY_LATER, later.delay(), reasonOf(later));
-            }
-            if (one instanceof Reject) {
-                return new FailedDelivery(Request.REJECT, backoff(message), reasonOf(one));
+            if (one instanceof RetryLater || one instanceof Reject) {
+                return one;
             }
         }
-        return counted(message, thrown);
+        return null;
     }
 
     /** Returns an ordinary failure, whatever the causes of the exception are. */

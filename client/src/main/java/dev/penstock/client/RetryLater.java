@@ -34,6 +34,11 @@ public class RetryLater extends RuntimeException {
         this.delay = Duration.ofSeconds(Math.clamp(seconds, MIN_SECONDS, MAX_SECONDS));
     }
 
+    /** Whether a handler that throws this gets its message again later, and so has not failed. An {@link Around} that counts errors can ask. */
+    public static boolean isRequestedBy(Throwable thrown) {
+        return FailedDelivery.verdictIn(thrown) instanceof RetryLater;
+    }
+
     public final Duration delay() {
         return delay;
     }

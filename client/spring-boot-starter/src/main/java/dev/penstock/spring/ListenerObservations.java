@@ -3,6 +3,7 @@ package dev.penstock.spring;
 import dev.penstock.client.Around;
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Message;
+import dev.penstock.client.RetryLater;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.Kind;
@@ -27,8 +28,19 @@ final class ListenerObservations {
     ConsumeOptions addTo(ConsumeOptions options, String group) {
         ObservationRegistry observations = registry.get();
         Around own = options.around();
-        return options.around((message, next) ->
-                observation(observations, group, message).<Exception>observeChecked(() -> own.handle(message, next)));
+        return options.around((message, next) -> {
+            Observation observation = observation(observations, group, message).start();
+            try (Observation.Scope _ = observation.openScope()) {
+                own.handle(message, next);
+            } catch (Exception | Error thrown) {
+                if (!RetryLater.isRequestedBy(thrown)) {
+                    observation.error(thrown);
+                }
+                throw thrown;
+            } finally {
+                observation.stop();
+            }
+        });
     }
 
     private static Observation observation(ObservationRegistry registry, String group, Message message) {

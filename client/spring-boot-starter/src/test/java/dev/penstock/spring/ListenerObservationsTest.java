@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.MessageHandler;
+import dev.penstock.client.Reject;
+import dev.penstock.client.RetryLater;
 import dev.penstock.client.SampleMessage;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.handler.PropagatingReceiverTracingObservationHandler;
@@ -25,6 +27,7 @@ import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +77,22 @@ class ListenerObservationsTest {
 
         assertThat(spans.getFirst().getParentSpanContext().isValid()).isFalse();
         assertThat(spans.getFirst().getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
+    }
+
+    @Test
+    void shouldMarkNoFailureIfTheHandlerAsksForALaterDelivery() {
+        RetryLater later = new RetryLater(Duration.ofMinutes(1));
+
+        for (Exception thrown : List.of(later, new IOException(later), new Reject("never", later))) {
+            assertThatThrownBy(() -> deliver(W3C, Map.of(), message -> {
+                        throw thrown;
+                    }))
+                    .isSameAs(thrown);
+        }
+
+        assertThat(spans)
+                .extracting(span -> span.getStatus().getStatusCode())
+                .containsExactly(StatusCode.UNSET, StatusCode.UNSET, StatusCode.ERROR);
     }
 
     /** The application's wrapper notes the context that a write would get. */
