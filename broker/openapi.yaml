@@ -2086,6 +2086,54 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/streams/{stream}/position:
+    get:
+      operationId: resolvePosition
+      tags:
+      - streams
+      summary: Turn a position that a person has typed into the form that other requests take.
+      security:
+      - bearer:
+        - read
+      parameters:
+      - name: stream
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
+        required: true
+      - name: text
+        in: query
+        description: "An offset, an LSN, a time, a time of today such as `10:00`, an age such as `15m`, `earliest` or `latest`."
+        schema:
+          type: string
+          maxLength: 200
+        required: true
+      - name: zone
+        in: query
+        description: "The zone of a time that names none, such as `Europe/Berlin`."
+        schema:
+          type: string
+          maxLength: 100
+        required: true
+      responses:
+        "200":
+          description: The position.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ResolvedPosition"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/filters/test:
     post:
       operationId: testFilter
@@ -2227,6 +2275,46 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND.UNKNOWN_STREAM"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
+  /v1/streams/{stream}/table-names:
+    get:
+      operationId: resolveTables
+      tags:
+      - streams
+      summary: Complete the names of tables that a person has typed.
+      security:
+      - bearer:
+        - read
+      parameters:
+      - name: stream
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
+        required: true
+      - name: text
+        in: query
+        description: "Tables or patterns, separated by commas. Without a schema a table is the one in `public`, or else the only one."
+        schema:
+          type: string
+          maxLength: 4096
+        required: true
+      responses:
+        "200":
+          description: The names with their schemas.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ResolvedTables"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/groups/{group}/wait:
@@ -14221,6 +14309,24 @@ components:
             $ref: "#/components/schemas/Replay"
       required:
       - replays
+    ResolvedPosition:
+      type: object
+      properties:
+        position:
+          $ref: "#/components/schemas/Start"
+          description: It means the same later and in every zone. The stream need not have it.
+      required:
+      - position
+    ResolvedTables:
+      type: object
+      properties:
+        tables:
+          type: array
+          items:
+            type: string
+          description: Each as a filter or a transform takes it. The tables need not exist.
+      required:
+      - tables
     ResourceChange:
       type: object
       properties:

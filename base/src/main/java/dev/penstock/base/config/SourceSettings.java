@@ -82,9 +82,12 @@ public record SourceSettings(
     public static final String PUBLICATION = "[\\p{L}\\p{N}_. -]{1,63}";
     public static final String PUBLICATION_IN_WORDS = "1 to 63 letters, digits, spaces, or _ - .";
     private static final String PLAIN = "[^\".\\p{Cntrl}][^.\\p{Cntrl}]{0,62}";
+    /** The first dot ends the schema, so {@link TableName#text} writes a table with a dot without quotes. */
+    private static final String PLAIN_TABLE = "[^\"\\p{Cntrl}][^\\p{Cntrl}]{0,62}";
+
     private static final String QUOTED = "\"(?:[^\"\\x00]|\"\"){1,63}\"";
     /** Syntax of {@link TableName}, with wildcards. */
-    public static final String TABLE = "(?:" + PLAIN + "|" + QUOTED + ")\\.(?:" + PLAIN + "|" + QUOTED + ")";
+    public static final String TABLE = "(?:" + PLAIN + "|" + QUOTED + ")\\.(?:" + PLAIN_TABLE + "|" + QUOTED + ")";
 
     public static final String TABLE_IN_WORDS = TableName.RULE + "; or a pattern, such as public.*";
 

@@ -2,26 +2,22 @@ package dev.penstock.broker.cli.common;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.base.text.TimeText;
+import dev.penstock.base.text.TypedPosition;
 import dev.penstock.client.StartAt;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
-import java.time.zone.ZoneRulesException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options {@code --at} and {@code --after}, which mean the same in every command. */
 public final class StartPositionOption {
@@ -30,7 +26,6 @@ public final class StartPositionOption {
             "earliest, latest, an offset, a time (2026-11-21T10:00:00Z, '2026-11-21 10:00', 2026-11-21 or -15m) or an LSN (0/16B3748)";
 
     private static final Pattern OFFSET = Pattern.compile("[0-9]{1,18}");
-    private static final Pattern LSN = Pattern.compile("@lsn:(.*)|(\\p{XDigit}{1,8}/\\p{XDigit}{1,8})");
 
     @Option(
             names = "--at",
@@ -90,22 +85,13 @@ public final class StartPositionOption {
     }
 
     public static StartAt parse(String typed, PrintWriter err, InstantSource clock) {
-        // psql prints a space before each value.
-        String text = typed.strip();
-        if (text.equals("earliest")) {
-            return StartAt.earliest();
-        }
-        if (text.equals("latest")) {
-            return StartAt.latest();
-        }
-        if (OFFSET.matcher(text).matches()) {
-            return StartAt.at(text);
-        }
-        Matcher lsn = LSN.matcher(text);
-        if (lsn.matches()) {
-            return StartAt.lsn(Objects.requireNonNullElse(lsn.group(1), text));
-        }
-        return StartAt.time(time(text, FORMS, err, clock));
+        return switch (read(typed, FORMS)) {
+            case TypedPosition.Earliest _ -> StartAt.earliest();
+            case TypedPosition.Latest _ -> StartAt.latest();
+            case TypedPosition.AtOffset(String digits) -> StartAt.at(digits);
+            case TypedPosition.AtLsn(String lsn) -> StartAt.lsn(lsn);
+            case TypedPosition.AtTime _, TypedPosition.Ago _ -> StartAt.time(time(typed, FORMS, err, clock));
+        };
     }
 
     /**
@@ -119,24 +105,35 @@ public final class StartPositionOption {
 
     /** @param clock from which a relative time is counted back */
     public static Instant time(String text, String forms, PrintWriter err, InstantSource clock) {
-        try {
-            if (text.startsWith("-")) {
-                Duration ago = DurationOption.parse(text.substring(1));
-                return clock.instant().minus(ago);
-            }
-            ZoneId zone = ZoneId.systemDefault();
-            Instant time = TimeText.parse(text, zone);
-            if (TimeText.withZone(text).isEmpty()) {
-                err.println("'" + text + "' is taken in this machine's zone " + zone + ", as " + time);
-            }
-            return time;
-        } catch (ZoneRulesException e) {
-            throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), "");
-        } catch (DateTimeException | TypeConversionException e) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "expected " + forms + ", but got '" + text + "'",
-                    "the zone of a time is Z, UTC, an offset such as +01, or a name such as Europe/Berlin");
+        TypedPosition position = read(text, forms);
+        // In an option such as --until, a bare 15m could also mean a time that is yet to come.
+        if (position instanceof TypedPosition.Ago(Duration age, boolean saysPast) && saysPast) {
+            return clock.instant().minus(age);
         }
+        if (!(position instanceof TypedPosition.AtTime(Instant time, boolean isLocal))) {
+            throw unreadable(text, forms);
+        }
+        if (isLocal) {
+            err.println("'" + text.strip() + "' is taken in this machine's zone " + ZoneId.systemDefault() + ", as "
+                    + time);
+        }
+        return time;
+    }
+
+    private static TypedPosition read(String text, String forms) {
+        try {
+            return TypedPosition.parse(text, ZoneId.systemDefault(), InstantSource.system());
+        } catch (TypedPosition.NoSuchTime e) {
+            throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), "");
+        } catch (IllegalArgumentException e) {
+            throw unreadable(text, forms);
+        }
+    }
+
+    private static CommandFailed unreadable(String text, String forms) {
+        return new CommandFailed(
+                ExitCode.USAGE,
+                "expected " + forms + ", but got '" + text.strip() + "'",
+                "the zone of a time is Z, UTC, an offset such as +01, or a name such as Europe/Berlin");
     }
 }

@@ -35,9 +35,7 @@ public record RowHistory(
 
     /** Blocks on the store. Throws {@link HttpFailure} if the table is unknown, or the key does not fit it. */
     public static RowHistory read(StreamScan scan, Query query) {
-        TableLookup tables = new TableLookup(
-                scan.view().publishedTables(scan.stream().id()),
-                scan.view().documents(scan.stream().id()));
+        TableLookup tables = TableLookup.of(scan);
         TableName table = tables.find(query.table());
         HistoryCursor cursor = query.cursor().map(HistoryCursor::parse).orElse(HistoryCursor.START);
         while (true) {

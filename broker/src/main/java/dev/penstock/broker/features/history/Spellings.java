@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.history;
 
+import dev.penstock.base.text.Pasted;
 import dev.penstock.storage.model.EqualKeys;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -30,14 +31,18 @@ final class Spellings {
     private static final Pattern TIME = Pattern.compile(
             "(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,6})?)?) ?(Z|[+-]\\d\\d(?::?\\d\\d)?)?");
 
+    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+
     private static final Pattern BYTES = Pattern.compile("\\\\x\\p{XDigit}++");
 
     private Spellings() {}
 
     /** Returns the forms in which an event shows this value. */
-    static Set<String> shown(String text) {
+    static Set<String> shown(String typed) {
         Set<String> forms = new LinkedHashSet<>();
-        forms.add(quoted(text));
+        forms.add(quoted(typed));
+        // Only in a text do the spaces around a value belong to it.
+        String text = Pasted.stripped(typed);
         if (NUMBER.matcher(text).matches() || text.startsWith("[") || text.startsWith("{")) {
             forms.add(text);
         }
@@ -54,6 +59,9 @@ final class Spellings {
         if (BYTES.matcher(text).matches()) {
             forms.add(quoted(text.toLowerCase(Locale.ROOT)));
         }
+        if (DATE.matcher(text).matches()) {
+            forms.add(quoted(text));
+        }
         time(text).map(Spellings::quoted).ifPresent(forms::add);
         return forms;
     }
@@ -62,7 +70,13 @@ final class Spellings {
      * Returns the forms from which the replicator computes the hash where equal values can be written differently: citext in lower
      * case, char without its padding, an interval as its length, and numbers without the zeros of their scale.
      */
-    static Set<String> compared(String text) {
+    static Set<String> compared(String typed) {
+        Set<String> forms = comparedAsIs(typed);
+        forms.addAll(comparedAsIs(Pasted.stripped(typed)));
+        return forms;
+    }
+
+    private static Set<String> comparedAsIs(String text) {
         Set<String> forms = new LinkedHashSet<>();
         StringBuilder lower = new StringBuilder();
         text.codePoints().forEach(c -> lower.appendCodePoint(Character.toLowerCase(Character.toUpperCase(c))));

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.history;
 
+import dev.penstock.base.text.Pasted;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import java.nio.charset.StandardCharsets;
@@ -11,24 +12,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A row's key as a person types it: {@code 42}, {@code 7,42}, {@code tenant=7,id=42}, or the JSON of an event's key. Which of these
- * it is depends on the columns of the key. Immutable.
+ * A row's key as a person types it: {@code 42}, {@code 7,42}, {@code tenant=7,id=42}, the JSON of an event's key, a line of psql
+ * such as {@code 7 | 42}, or {@code Key (tenant, id)=(7, 42)} from an error of Postgres. Which of these it is depends on the columns of the key. Immutable.
  */
 record TypedKey(String text) {
 
     private static final Pattern PART = Pattern.compile("\\G\\s*+((?:\"[^\"]*+\"|[^,\"])*+)(?:,|(\\z))");
 
+    private static final Pattern OF_ERROR =
+            Pattern.compile("(?:DETAIL: +)?(?:Key )?\\(([^()]+)\\)=\\((.*)\\)(?: (?:already|is) .*)?");
+
     /** Returns the text of each column's value; empty if the key does not fit these columns. */
     Optional<Map<String, String>> of(List<String> columns) {
-        Optional<Map<String, String>> named = json().or(this::named);
+        Optional<Map<String, String>> named = json().or(this::ofError).or(this::named);
         if (named.isPresent() && named.get().keySet().equals(Set.copyOf(columns))) {
             return named;
         }
-        List<String> values = columns.size() == 1
-                ? List.of(text)
-                : parts().stream().map(TypedKey::unquoted).toList();
+        List<String> values = columns.size() == 1 ? List.of(text) : values(columns.size());
         if (columns.isEmpty() || values.size() != columns.size() || (columns.size() > 1 && named.isPresent())) {
             return Optional.empty();
         }
@@ -37,6 +40,32 @@ record TypedKey(String text) {
             key.put(columns.get(i), values.get(i));
         }
         return Optional.of(key);
+    }
+
+    private List<String> values(int count) {
+        // psql has a space on each side of its bar, unless its output is unaligned.
+        List<String> cells =
+                Stream.of(text.split("\\|", -1)).map(Pasted::stripped).toList();
+        List<String> parts = parts().stream().map(TypedKey::unquoted).toList();
+        boolean isLine = parts.size() != count || (text.contains(" | ") && !text.contains("\""));
+        return isLine && cells.size() == count ? cells : parts;
+    }
+
+    /** Postgres quotes no value there, so those of several columns must have no comma before a space. */
+    private Optional<Map<String, String>> ofError() {
+        Matcher error = OF_ERROR.matcher(Pasted.stripped(text));
+        if (!error.matches()) {
+            return Optional.empty();
+        }
+        String[] columns = error.group(1).split(", ", -1);
+        String[] values = columns.length == 1
+                ? new String[] {error.group(2)}
+                : error.group(2).split(", ", -1);
+        Map<String, String> key = new LinkedHashMap<>();
+        for (int i = 0; i < columns.length && columns.length == values.length; i++) {
+            key.put(unquoted(columns[i]), values[i]);
+        }
+        return Optional.of(key).filter(found -> !found.isEmpty());
     }
 
     private Optional<Map<String, String>> json() {
@@ -65,8 +94,9 @@ record TypedKey(String text) {
 
     /** Splits at the commas outside of double quotes. The whole may be in parentheses, as in the messages of Postgres. */
     private List<String> parts() {
-        boolean enclosed = text.matches("(?s)\\(.*\\)|\\[.*]");
-        Matcher part = PART.matcher(enclosed ? text.substring(1, text.length() - 1) : text);
+        String whole = Pasted.stripped(text);
+        boolean enclosed = whole.matches("(?s)\\(.*\\)|\\[.*]");
+        Matcher part = PART.matcher(enclosed ? whole.substring(1, whole.length() - 1) : whole);
         List<String> parts = new ArrayList<>();
         while (part.find()) {
             parts.add(part.group(1).strip());

@@ -4,6 +4,7 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.DidYouMean;
 import dev.penstock.base.text.Excerpt;
+import dev.penstock.base.text.TypedTable;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,35 +41,42 @@ public final class TableHistories {
 
     /** Returns the newest version for each name that follows {@code after} and contains the text, in the order of the names. */
     public Stream<TableVersion> newest(String after, String text) {
-        String wanted = text.toLowerCase(Locale.ROOT);
+        String wanted = searched(text);
         return byName.tailMap(after, false).entrySet().stream()
-                .filter(table -> table.getKey().toLowerCase(Locale.ROOT).contains(wanted))
+                .filter(table -> searched(table.getKey()).contains(wanted))
                 .map(table -> table.getValue().get(0));
+    }
+
+    /** SQL writes double quotes around more names than Penstock does. */
+    private static String searched(String text) {
+        return text.replace("\"", "").toLowerCase(Locale.ROOT);
     }
 
     /** Returns the newest version of the table that has or had this name, which may lack its schema. Throws {@link Refused}. */
     public TableVersion find(String text) {
-        TableName exact = parse(text);
-        Predicate<TableVersion> isExact = version -> version.name().equals(exact);
-        Predicate<TableVersion> hasName =
-                isExact.or(version -> version.name().table().equals(text));
-        Predicate<TableVersion> hadName =
-                version -> tables.history(version.tableId()).stream().anyMatch(hasName);
-        for (Predicate<TableVersion> fits : List.of(isExact, hasName, hadName)) {
-            List<TableVersion> found =
-                    newest("", "").filter(fits).limit(MAX_SUGGESTIONS).toList();
-            if (found.size() == 1) {
-                return found.get(0);
-            }
-            if (!found.isEmpty()) {
-                throw new Refused(
-                        ErrorCode.INVALID_REQUEST,
-                        "'" + Excerpt.of(text) + "' can mean several tables, such as "
-                                + found.stream()
-                                        .map(version -> version.name().text())
-                                        .collect(Collectors.joining(", ")));
-            }
+        TypedTable typed = new TypedTable(text);
+        List<TableVersion> newest = newest("", "").toList();
+        List<TableName> present =
+                typed.among(newest.stream().map(TableVersion::name).toList());
+        List<TableVersion> found = newest.stream()
+                .filter(version -> present.isEmpty() ? hadName(version, typed) : present.contains(version.name()))
+                .limit(MAX_SUGGESTIONS)
+                .toList();
+        if (found.size() == 1) {
+            return found.get(0);
         }
+        if (!found.isEmpty()) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "'" + Excerpt.of(text) + "' can mean several tables, such as "
+                            + found.stream()
+                                    .map(version -> version.name().text())
+                                    .collect(Collectors.joining(", ")));
+        }
+        TableName exact = typed.literal()
+                .orElseThrow(() -> new Refused(
+                        ErrorCode.INVALID_REQUEST,
+                        "expected " + TableName.RULE + ", but got '" + Excerpt.of(text) + "'"));
         throw new Refused(
                 ErrorCode.NOT_FOUND, "the stream has no version of a table '" + Excerpt.of(text) + "'" + hint(exact));
     }
@@ -90,13 +97,11 @@ public final class TableHistories {
                 .orElse("");
     }
 
-    private static TableName parse(String text) {
-        try {
-            return TableName.parseOrPublic(text);
-        } catch (IllegalArgumentException e) {
-            throw new Refused(
-                    ErrorCode.INVALID_REQUEST, "expected " + TableName.RULE + ", but got '" + Excerpt.of(text) + "'");
-        }
+    private boolean hadName(TableVersion version, TypedTable typed) {
+        return !typed.among(tables.history(version.tableId()).stream()
+                        .map(TableVersion::name)
+                        .toList())
+                .isEmpty();
     }
 
     /** Returns the versions of all tables whose last name this is, the newest first. */

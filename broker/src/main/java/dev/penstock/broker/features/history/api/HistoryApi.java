@@ -113,7 +113,11 @@ public record HistoryApi(EventSearch search, ReaderPool readers, CurrentReads cu
             Optional<Boolean> cut) {}
 
     public List<Route> routes() {
-        return List.of(API.get("/v1/streams/{stream}/rows", Access.stream())
+        return List.of(historyRoute(), new TableNamesApi(search, readers).route());
+    }
+
+    private Route historyRoute() {
+        return API.get("/v1/streams/{stream}/rows", Access.stream())
                 .named("readRowHistory", "List the events of one row, newest first, with what each update has changed.")
                 .parameters(RowQuery.class)
                 .returns(
@@ -122,7 +126,7 @@ public record HistoryApi(EventSearch search, ReaderPool readers, CurrentReads cu
                 .handleRaw(call -> current.orRefused(
                         call.exchange(),
                         () -> readers.search(timeOver ->
-                                Reply.ok(read(call.parameters(), timeOver)).toResponse()))));
+                                Reply.ok(read(call.parameters(), timeOver)).toResponse())));
     }
 
     private HistoryPage read(RowQuery query, BooleanSupplier timeOver) {

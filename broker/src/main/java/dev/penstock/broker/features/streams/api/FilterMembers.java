@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.text.TypedTable;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.Codec;
@@ -22,7 +23,6 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -78,8 +78,8 @@ public final class FilterMembers implements Codec<EventFilter> {
 
         EventFilter filter() {
             return checked(
-                    tables.map(FilterMembers::parted).orElse(List.of()),
-                    actions.map(FilterMembers::parted).orElse(List.of()),
+                    tables.map(TypedTable::parted).orElse(List.of()),
+                    actions.map(TypedTable::parted).orElse(List.of()),
                     where.orElse(""));
         }
     }
@@ -101,22 +101,6 @@ public final class FilterMembers implements Codec<EventFilter> {
         checkTables(tables);
         actions.forEach(FilterMembers::checkAction);
         return new EventFilter(tables, actions, where);
-    }
-
-    /** Splits at commas outside of quoted names. */
-    private static List<String> parted(String text) {
-        List<String> parts = new ArrayList<>();
-        boolean quoted = false;
-        int from = 0;
-        for (int i = 0; i < text.length(); i++) {
-            quoted ^= text.charAt(i) == '"';
-            if (text.charAt(i) == ',' && !quoted) {
-                parts.add(text.substring(from, i));
-                from = i + 1;
-            }
-        }
-        parts.add(text.substring(from));
-        return parts;
     }
 
     private static void checkTables(List<String> tables) {

@@ -116,7 +116,7 @@ public final class StartPositions implements Codec<StartPosition> {
             }
             if (text.indexOf('-') > 0) {
                 Instant time = TimeText.withZone(text).orElseThrow(IllegalArgumentException::new);
-                return new StartPosition.AtTime(micros(time), StartPosition.UNRESOLVED);
+                return at(time);
             }
             return text.contains("/")
                     ? new StartPosition.AtLsn(Lsn.parse(text), StartPosition.UNRESOLVED)
@@ -126,6 +126,10 @@ public final class StartPositions implements Codec<StartPosition> {
                     "expected an offset such as 0000000000004711, a time with its zone, an LSN, earliest or latest for '"
                             + name + "', but got '" + HttpFailure.shown(text) + "'");
         }
+    }
+
+    static StartPosition at(Instant time) {
+        return new StartPosition.AtTime(micros(time), StartPosition.UNRESOLVED);
     }
 
     private static HttpFailure notUnderstood(String name) {

@@ -40,7 +40,7 @@ public record StreamRoutes(
         routes.add(new TokenApi(tokens, state, warnings, readers).route());
         routes.addAll(new EventApi(pages, search, state, growth, end, readers, current).routes());
         routes.add(new EndApi(state, ends).route());
-        routes.add(new ClockApi(ends.sources(), readers).route());
+        routes.addAll(new ClockApi(ends.sources(), readers).routes());
         routes.addAll(new TrialApi(filters, search, check, readers, defaultStream).routes());
         return routes;
     }

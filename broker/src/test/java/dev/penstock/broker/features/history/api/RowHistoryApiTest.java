@@ -124,6 +124,13 @@ class RowHistoryApiTest extends OnTestNode {
             value = {
                 "20 | 9007199254740993 | 9007199254740992 | 9007199254740993",
                 "25 | 42 | 042 | 42",
+                "20 | 42 | 420 | `  42 `",
+                "20 | 42 | 420 | DETAIL:  Key (k)=(42) already exists.",
+                "25 | ` a` | a | ` a`",
+                "25 | a | ` a` | a",
+                "1042 | `ab  ` | `abc ` | ` ab   `",
+                "1082 | 2026-11-21 | 2026-11-22 | ` 2026-11-21`",
+                "2950 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 | a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a12 | ` a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11 `",
                 "25 | Zoë \"a=b, c\\ 😀 | Zoë | Zoë \"a=b, c\\ 😀",
                 "25 | alice | Alice | alice",
                 "1042 | `ab  ` | `abc ` | ab",
@@ -149,7 +156,16 @@ class RowHistoryApiTest extends OnTestNode {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7,\"a,b\"", "(7, \"a,b\")", "code=\"a,b\",tenant=7", "{\"tenant\":7,\"code\":\"a,b\"}"})
+    @ValueSource(
+            strings = {
+                "      7 | a,b ",
+                " (7,\"a,b\") ",
+                "Key (tenant, code)=(7, a,b)",
+                "7,\"a,b\"",
+                "(7, \"a,b\")",
+                "code=\"a,b\",tenant=7",
+                "{\"tenant\":7,\"code\":\"a,b\"}"
+            })
     void shouldFindAKeyOfSeveralColumns(String typed) throws IOException {
         changes.table(
                         "items",
@@ -179,6 +195,30 @@ class RowHistoryApiTest extends OnTestNode {
 
         assertThat(offsets(page)).isEmpty();
         assertThat(page.get("similar_keys")).hasToString("[{\"name\":\"alice\"}]");
+    }
+
+    @Test
+    void shouldSuggestATextWithoutTheSpacesAroundIt() throws IOException {
+        changes.table(
+                        "users",
+                        Relation.Identity.DEFAULT,
+                        List.of("name"),
+                        new Relation.Column("name", true, RowChanges.TEXT))
+                .insert("alice");
+        changes.commit();
+
+        JsonNode page = history("users", " alice ", "");
+
+        assertThat(offsets(page)).isEmpty();
+        assertThat(page.get("similar_keys")).hasToString("[{\"name\":\"alice\"}]");
+    }
+
+    @Test
+    void shouldCompleteTypedTablesForAFilter() throws IOException {
+        String typed = URLEncoder.encode(" orders , \"a,b\", sales.*, log_*,", StandardCharsets.UTF_8);
+
+        assertThat(get("/table-names?text=" + typed).get("tables").valueStream().map(JsonNode::asText))
+                .containsExactly("public.orders", "\"public\".\"a,b\"", "sales.*", "public.log_*");
     }
 
     @Test
