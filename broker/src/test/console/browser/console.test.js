@@ -17,6 +17,7 @@ import {results} from './results.js';
 import {snippets} from './snippets.js';
 import {launch, signIn, stage} from './tab.js';
 import {tutorials} from './tutorials.js';
+import {typed} from './typed.js';
 import {walk} from './walk.js';
 
 const browser = await launch();
@@ -66,7 +67,8 @@ describe('the console', {concurrency: 2}, () => {
 
     describe('on a single node', {concurrency: 1}, () => {
         describe('that is new', () => onANode(PORT + 10, '', {'without a source': walk, 'with the tutorials of others': tutorials}));
-        describe('that has a schedule', () =>
-            onANode(PORT + 11, BACKUP_SETTINGS, {'with backups': backups, 'with results that differ from the request': results}));
+        describe('that has a schedule', () => onANode(PORT + 11, BACKUP_SETTINGS, {
+            'with backups': backups, 'with results that differ from the request': results, 'with what people type': typed,
+        }));
     });
 });

@@ -292,11 +292,11 @@ export const receive = (group) =>
 /** @type {(group: string, receipts: string[]) => Api.Action<Api.Schema<'Results'>>} */
 export const acknowledge = (group, receipts) => post(['groups', group, 'ack'], [], {receipts});
 
-/** @type {(stream: string, filter: Api.Filter, settings?: Api.Settings) => Api.Action<Api.FilterTest>} */
-export const testFilter = (stream, filter, settings) => ({
+/** @type {(stream: string, filter: Api.Filter, settings?: Api.Settings, last?: number) => Api.Action<Api.FilterTest>} */
+export const testFilter = (stream, filter, settings, last = 1000) => ({
     ...post(['filters', 'test'],
         words('filters test', filter.where ? [filter.where] : [], {stream, ...filterOptions({...filter, where: ''})}),
-        {stream, filter, ...settings, last: 1000, preview: 1024}),
+        {stream, filter, ...settings, last, preview: 1024}),
     rows: true,
 });
 

@@ -1,5 +1,6 @@
 // Everything that the console reads.
 import {path} from '../logic/address.js';
+import {zoneOf} from '../logic/position.js';
 
 /** Lists show this many bytes of an event, and its own page the larger number. An event can have 16 MiB. */
 const LIST_PREVIEW = 2048;
@@ -38,8 +39,11 @@ export const tables = (source) => get(['sources', source, 'tables']);
 /** @type {(source: string) => Api.Query<{backfills: Api.Backfill[]}>} */
 export const backfills = (source) => get(['sources', source, 'backfills']);
 
-/** @type {(stream: string) => Api.Query<{time: string}>} */
-export const clock = (stream) => get(['streams', stream, 'clock']);
+/** @type {(stream: string, text: string, utc: boolean) => Api.Query<{position: Api.Start}>} */
+export const position = (stream, text, utc) => get(['streams', stream, 'position'], {text, zone: zoneOf(utc)});
+
+/** @type {(stream: string, text: string) => Api.Query<{tables: string[]}>} */
+export const tableNames = (stream, text) => get(['streams', stream, 'table-names'], {text});
 
 /** @type {() => Api.Query<{streams: Api.Stream[]}>} */
 export const streams = () => get(['streams']);

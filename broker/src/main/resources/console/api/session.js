@@ -6,8 +6,8 @@ export const base = new URL('..', location.href).href.replace(/\/$/, '');
 
 const ITEM = `penstock key ${base}`;
 
-/** A browser that blocks storage throws. The key then lasts until the page is loaded again. @param {() => string | null | void} use */
-function withStorage(use) {
+/** A browser that blocks storage throws. A value then lasts until the page is loaded again. @template T @param {() => T} use */
+export function withStorage(use) {
     try {
         return use() ?? undefined;
     } catch {

@@ -88,7 +88,7 @@ declare namespace Api {
     type Replay = Schema<'Replay'>;
     type ChangedRows = NonNullable<Schema<'NewReplay'>['changed_rows']>;
     type DeadLetter = Schema<'DeadLetter'>;
-    type Position = Exclude<Form<'Start'>, string | {offset: unknown} | {after: unknown}>;
+    type Position = Exclude<Form<'Start'>, string | {after: unknown}>;
     type NewConsumer = Omit<Form<'NewGroup'>, 'start' | 'transform'> & Settings & {stream: string; start?: string};
     type GroupPage = Required<Schema<'GroupList'>>;
     type RefusedRisk = Schema<'RefusedRisk'>;

@@ -6,7 +6,7 @@ import {useTables} from '../events/parts.js';
 import {can, seekEffects, seekText} from '../logic/consumers.js';
 import {offset, sentence} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
-import {isAge, positionForms, positionOf} from '../logic/position.js';
+import {positionForms, zonedTime} from '../logic/position.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {actionForm} from '../ui/action.js';
 import {Choice, Field, fieldRow, Select} from '../ui/form.js';
@@ -28,13 +28,12 @@ const asPreviewed = (to, {to: at, until = at}) => (to === 'latest' && at <= unti
 export const Seek = component(({group}) => {
     const [{kind, typed, ending}, set] = useForm({kind: 'position', typed: '15m', ending: 'keep'});
     const noEnd = ending === 'remove';
-    const needsClock = kind === 'position' && isAge(typed);
-    const clock = useQuery(needsClock && queries.clock(group.stream));
-    const position = isAge(typed) && !clock.data ? undefined : positionOf(typed, preferences.get().utc, Date.parse(clock.data?.time ?? ''));
-    const to = kind === 'position' ? position : /** @type {Api.Start} */ (kind);
-    const settled = useSettled(to);
-    const isSettled = JSON.stringify(settled) === JSON.stringify(to);
-    const preview = useQuery(isSettled && to && actions.seek(group.name, to, {dryRun: true, noEnd}));
+    const {utc} = preferences.get();
+    const text = typed.trim();
+    const isSettled = useSettled(text) === text;
+    const read = useQuery(kind === 'position' && isSettled && text !== '' && queries.position(group.stream, text, utc));
+    const to = kind === 'position' ? read.data?.position : /** @type {Api.Start} */ (kind);
+    const preview = useQuery(to && actions.seek(group.name, to, {dryRun: true, noEnd}));
     const skips = Boolean(preview.data?.matching?.skipped);
     return actionForm({
         action: to && preview.data && actions.seek(group.name, asPreviewed(to, preview.data), {noEnd}),
@@ -48,11 +47,12 @@ export const Seek = component(({group}) => {
         ['latest', 'The end', 'Skips all that waits.'],
     ]}),
     kind === 'position' && Field({label: 'Position', value: typed, onInput: (text) => set({typed: text}), code: true,
-        hint: positionForms(preferences.get().utc)}),
+        hint: positionForms(utc)}),
     group.until && Select({label: 'End', value: ending, onChange: (value) => set({ending: value}), options: [
         ['keep', `Before offset ${offset(group.until)}`], ['remove', 'No end'],
     ]}),
-    needsClock && !clock.data && loaded(clock, () => null),
+    read.error && loaded(read, () => null),
+    typeof to === 'object' && 'time' in to && h('p.hint', `That is ${zonedTime(to.time, utc)}.`),
     to && loaded(preview, (seek) => notice(skips || seek.warnings ? 'warn' : 'info', h('strong', seekText(seek)),
         seek.warnings?.map((warning) => h('p', sentence(warning))),
         h('p', seekEffects(group)))));

@@ -2,10 +2,11 @@
 import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useQuery, useSettled} from '../api/hooks.js';
-import {actionTag, gist, rowName, useDerivedTables} from '../events/parts.js';
+import {actionTag, gist, rowName, useDerivedTables, useWholeName} from '../events/parts.js';
 import {columnsOf, selectedTables} from '../logic/conditions.js';
 import {ACTIONS} from '../logic/events.js';
 import {count, counted} from '../logic/format.js';
+import {isFound} from '../logic/names.js';
 import {warningsOf} from '../sources/old-values.js';
 import {checkbox, Field, fieldset, toggled} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
@@ -26,8 +27,9 @@ const Tables = component(({stream, names, chosen, onChange}) => {
     const [search, setSearch] = useState('');
     const [first] = useState(chosen);
     const all = [...new Set([...first, ...derived, ...names, ...chosen])];
-    const found = all.filter((name) => name.toLowerCase().includes(search.trim().toLowerCase()));
-    const typed = /^\S+\.\S+$/.test(search.trim()) && found.length === 0 ? [search.trim()] : [];
+    const found = all.filter((name) => isFound(name, search));
+    const whole = useWholeName(stream, found.length === 0 ? search : '').name;
+    const typed = whole ? [whole] : [];
     const shown = [...new Set([...found.slice(0, TABLES_SHOWN), ...typed, ...chosen])];
     const matching = search.trim() ? [...found, ...typed] : [];
     const [only] = matching.length === 1 ? matching : [];

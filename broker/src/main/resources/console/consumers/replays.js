@@ -8,7 +8,7 @@ import {href} from '../logic/address.js';
 import {sectionOf} from '../logic/consumers.js';
 import {count, counted, offset, sentence} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
-import {isAge, positionForms, positionOf} from '../logic/position.js';
+import {positionForms, zonedTime} from '../logic/position.js';
 import {go} from '../shell/router.js';
 import {actionForm, confirmButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
@@ -32,24 +32,24 @@ const STATES = {
 
 /** @typedef {{from: string, until: string}} Typed */
 
-/** Returns the start and the end, of which an empty one is what is stored now. @param {Typed} typed @param {number} nowMillis */
-function rangeOf({from, until}, nowMillis) {
-    const {utc} = preferences.get();
-    const start = positionOf(from, utc, nowMillis);
-    const end = until.trim() === '' ? /** @type {const} */ ('latest') : positionOf(until, utc, nowMillis);
-    return start && end && {start, end};
+/** @typedef {{of: Typed, start: Api.Start, end: Api.Start, plan: Api.Replay}} Planned */
+
+/** An empty end is what is stored now. @param {Api.Group} group @param {Typed} typed @returns {Promise<Planned>} */
+async function planOf({name, stream}, typed) {
+    const read = async (/** @type {string} */ text) => (await send(queries.position(stream, text, preferences.get().utc))).position;
+    const start = await read(typed.from);
+    const end = typed.until.trim() === '' ? 'latest' : await read(typed.until);
+    return {of: typed, start, end, plan: await send(actions.replay(name, start, end, {dryRun: true}))};
 }
 
-/** @param {Api.Group} group @param {Typed} typed */
-async function planOf(group, typed) {
-    const clock = isAge(typed.from) || isAge(typed.until) ? await send(queries.clock(group.stream)) : undefined;
-    const range = rangeOf(typed, Date.parse(clock?.time ?? ''));
-    return range && send(actions.replay(group.name, range.start, range.end, {dryRun: true}));
-}
+/** @param {string} field @param {Api.Start} position */
+const understood = (field, position) =>
+    typeof position === 'object' && 'time' in position && h('p', `${field} ${zonedTime(position.time, preferences.get().utc)}.`);
 
-/** @param {Api.Replay} plan */
-const preview = ({events, changed_rows: rows}) => notice(rows > 0 ? 'warn' : 'info',
+/** @param {Planned} planned */
+const preview = ({start, end, plan: {events, changed_rows: rows}}) => notice(rows > 0 ? 'warn' : 'info',
     h('strong', `${counted(events, 'event')} will be delivered again.`),
+    understood('The range begins at', start), understood('It ends before', end),
     h('p', rows > 0 ? `${counted(rows, 'row')} of this range ${rows === 1 ? 'has' : 'have'} changed since.` : 'Live messages go on.'));
 
 /**
@@ -58,12 +58,12 @@ const preview = ({events, changed_rows: rows}) => notice(rows > 0 ? 'warn' : 'in
  */
 export const NewReplay = component(({group}) => {
     const [{way, ...typed}, set] = useForm({from: '1h', until: '', way: ''});
-    const [last, setLast] = useState(/** @type {{of: Typed, plan: Api.Replay | undefined} | undefined} */ (undefined));
+    const [last, setLast] = useState(/** @type {Planned | undefined} */ (undefined));
     const {busy, error, run} = useRunner();
     const plan = last?.of.from === typed.from && last.of.until === typed.until ? last.plan : undefined;
     const hasChanged = Boolean(plan?.changed_rows);
     const changedRows = hasChanged && way ? /** @type {Api.ChangedRows} */ (way) : undefined;
-    const look = () => run(async () => setLast({of: typed, plan: await planOf(group, typed)}));
+    const look = () => run(async () => setLast(await planOf(group, typed)));
     const onEnter = plan ? undefined : look;
     return actionForm({
         action: plan && (changedRows || !hasChanged)
@@ -76,8 +76,8 @@ export const NewReplay = component(({group}) => {
         Field({label: 'From', value: typed.from, onInput: (from) => set({from}), code: true, onEnter}),
         Field({label: 'Until', value: typed.until, onInput: (until) => set({until}), code: true, placeholder: 'Now', onEnter})),
     h('p.hint', positionForms(preferences.get().utc)),
-    plan ? preview(plan) : [
-        h('div.actions', button({label: 'Preview', busy, refusal: rangeOf(typed, 0) ? undefined : 'Enter a position first.',
+    last && plan ? preview(last) : [
+        h('div.actions', button({label: 'Preview', busy, refusal: typed.from.trim() ? undefined : 'Enter a position first.',
             onClick: look})),
         problem(error),
     ],

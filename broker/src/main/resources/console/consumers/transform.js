@@ -1,7 +1,8 @@
 // The fields of a transform, and the newest events beside what it makes of them.
+import {useEffect} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useQuery, useSettled} from '../api/hooks.js';
-import {useTableNames} from '../events/parts.js';
+import {useTableNames, useWholeName} from '../events/parts.js';
 import {offset, sentence} from '../logic/format.js';
 import {stringify} from '../logic/json.js';
 import {warningsOf} from '../sources/old-values.js';
@@ -18,15 +19,23 @@ import {tidy} from './filter.js';
 /** @type {[Rule['kind'], string][]} */
 const RULES = [['exclude', 'Hide'], ['mask', 'Mask'], ['rename', 'Rename'], ['include', 'Keep only']];
 
+/** @type {Component<{stream: string, rule: Rule, label: string, suggestions?: string[], onChange: (rule: Rule) => void}>} */
+const RuleTable = component(({stream, rule, onChange, ...field}) => {
+    // A stored rule keeps its text, because saving another setting must not change it. Only typing sets the member whole.
+    const {name, error} = useWholeName(stream, 'whole' in rule ? rule.table : '');
+    useEffect(() => void (name !== undefined && name !== rule.whole && onChange({...rule, whole: name})));
+    return Field({...field, value: rule.table, onInput: (table) => onChange({...rule, table, whole: undefined}), placeholder: 'All tables',
+        hint: error ? sentence(error.message) : name !== undefined && name !== rule.table && ['That is ', isolated(name), '.']});
+});
+
 /**
- * @param {Rule} rule @param {number} number @param {string[] | undefined} tables @param {boolean} reshapes
+ * @param {Rule} rule @param {number} number @param {{stream: string, suggestions?: string[]}} tables @param {boolean} reshapes
  * @param {(changed: Rule[]) => void} replace
  */
 const ruleRow = (rule, number, tables, reshapes, replace) => fieldRow(
     Select({label: `Rule ${number}`, value: rule.kind, onChange: (kind) => replace([{...rule, kind: /** @type {Rule['kind']} */ (kind)}]),
         options: RULES.filter(([kind]) => reshapes || kind !== 'rename')}),
-    Field({label: `Table of rule ${number}`, value: rule.table, onInput: (table) => replace([{...rule, table}]), suggestions: tables,
-        placeholder: 'All tables'}),
+    RuleTable({...tables, rule, label: `Table of rule ${number}`, onChange: (changed) => replace([changed])}),
     Field({label: `Column of rule ${number}`, value: rule.column, onInput: (column) => replace([{...rule, column}]),
         required: rule.kind !== 'include', placeholder: rule.kind === 'include' ? 'No column' : ''}),
     rule.kind === 'rename'
@@ -45,7 +54,7 @@ const FORMATS = [
 /** @type {Component<{stream: string, fields: Fields, onChange: (fields: Fields) => void} & Offer>} */
 export const TransformFields = component(({stream, fields, onChange, formats = FORMATS, reshapes = true}) => {
     const {rules, format, body, context = true} = fields;
-    const tables = useTableNames(stream);
+    const tables = {stream, suggestions: useTableNames(stream)};
     return [
         rules.map((rule, index) =>
             ruleRow(rule, index + 1, tables, reshapes, (changed) => onChange({...fields, rules: rules.toSpliced(index, 1, ...changed)}))),

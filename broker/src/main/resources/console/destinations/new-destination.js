@@ -1,6 +1,6 @@
 // A new sink or webhook, beginning with what it is for.
 import * as actions from '../api/actions.js';
-import {useForm, useQuery} from '../api/hooks.js';
+import {useQuery} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {maxDeliveriesField, removalField} from '../consumers/dialogs.js';
@@ -20,7 +20,7 @@ import {component, h} from '../ui/h.js';
 import {card, loaded, PageHead, problem} from '../ui/layout.js';
 import {useRunner} from '../ui/runner.js';
 import {helpLink} from '../ui/text.js';
-import {behaviour, consumerOf, firstFields, GroupForm, OldValues, shape, startChoice} from '../walk/group-form.js';
+import {behaviour, consumerOf, firstFields, GroupForm, OldValues, shape, startChoice, useGroupFields} from '../walk/group-form.js';
 import {definitionsOf, isAlwaysShown, sinkFields, sinkTest, typeOf} from './sink.js';
 import {endpointFields, testRequest} from './webhook.js';
 
@@ -33,11 +33,11 @@ const firstType = (purpose) => Object.keys(purpose.types)[0] ?? '';
 
 /** @type {Component<Props>} */
 const NewWebhook = component(({stream, choice, table, all}) => {
-    const [fields, set] = useForm({...firstFields(table), ...endpointFieldsOf()});
+    const [fields, set, onCreated] = useGroupFields({...firstFields(table), ...endpointFieldsOf()}, [], 'endpoint');
     const definitions = definitionsOf(all, 'webhook');
     const endpoint = endpointOf(definitions, fields);
     return GroupForm({
-        stream, choice, fields, set, getsEvents: true, label: LABEL,
+        stream, choice, fields, set, onCreated, getsEvents: true, label: LABEL,
         more: [removalField(fields, false, (removes) => set({removes})), OldValues({stream, fields, set})],
         action: actions.createWebhook(consumerOf(stream, fields), endpoint, definitions),
     },
@@ -52,7 +52,7 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
     const types = typesOf(purpose, all.types.map(({name}) => name));
     /** @type {import('../logic/sinks.js').SinkFields} */
     const untouched = purpose.keepsRows ? {mirror: 'true'} : {};
-    const [typed, set] = useForm({...firstFields(table), type: types[0] ?? '', sink: untouched});
+    const [typed, set, onCreated] = useGroupFields({...firstFields(table), type: types[0] ?? '', sink: untouched}, ['type'], purpose.name);
     const {type, sink} = typed;
     const isMirror = sink.mirror === 'true';
     const fields = isMirror ? {...typed, start: 'latest', removes: '', filter: {...typed.filter, actions: undefined}} : typed;
@@ -62,7 +62,8 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
     const {paced_backfill: copiesRows, ...consumer} = consumerOf(stream, fields);
     const action = actions.createSink({...consumer, exclusive_backfill: copiesRows}, type, settings, definitions);
     return GroupForm({
-        stream, choice, fields, set, action, getsEvents: !isMirror, label: LABEL, next: purpose.keepsRows ? 'destinations' : 'try',
+        stream, choice, fields, set, onCreated, action, getsEvents: !isMirror, label: LABEL,
+        next: purpose.keepsRows ? 'destinations' : 'try',
         more: !isMirror && [removalField(fields, true, (removes) => set({removes})), startChoice(fields, set),
             OldValues({stream, fields, set})],
     },
@@ -80,12 +81,13 @@ const NewUnfiltered = component(({stream, choice, all, purpose}) => {
     const type = firstType(purpose);
     /** @type {import('../logic/sinks.js').SinkFields} */
     const untouched = {};
-    const [fields, set] = useForm({...firstFields(undefined), sink: untouched});
+    const [fields, set, onCreated] = useGroupFields({...firstFields(undefined), sink: untouched}, [], purpose.name);
     const definitions = definitionsOf(all, type);
     const action = actions.createSink(consumerOf(stream, fields), type, changesOf(definitions, fields.sink), definitions);
     const {busy, error, run} = useRunner();
     async function create() {
         announce(action, outcomes.created(await send(action)));
+        onCreated();
         go(href(['destinations', fields.name]));
     }
     return form(() => run(create),

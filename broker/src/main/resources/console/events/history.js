@@ -3,8 +3,8 @@ import {useLayoutEffect, useState} from 'preact/hooks';
 import {useForm, useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {href} from '../logic/address.js';
-import {keyText, valuesOf, withPage} from '../logic/events.js';
-import {counted, offset} from '../logic/format.js';
+import {bareKey, keyText, valuesOf, withPage} from '../logic/events.js';
+import {counted, listed, offset} from '../logic/format.js';
 import {stringify} from '../logic/json.js';
 import {commandLine, words} from '../logic/shell.js';
 import {amend, go} from '../shell/router.js';
@@ -26,13 +26,14 @@ const COLUMNS = 12;
 function useHistory({stream, table, rowKey}) {
     const [found, set] = useForm({
         versions: /** @type {Api.Version[]} */ ([]), last: /** @type {Api.History | undefined} */ (undefined),
-        similar: /** @type {Api.Row[]} */ ([]), wanted: AT_ONCE, stopped: false,
+        similar: /** @type {Api.Row[]} */ ([]), columns: /** @type {string[]} */ ([]), wanted: AT_ONCE, stopped: false,
     });
     const isSearching = found.last?.next !== null && found.versions.length < found.wanted;
     const {data, error} = useQuery(isSearching && !found.stopped && queries.history(stream, table, rowKey, found.last?.next ?? undefined));
     useLayoutEffect(() => {
         if (data) {
-            set({versions: withPage(found.versions, data), last: data, similar: [...found.similar, ...data.similar_keys ?? []]});
+            set({versions: withPage(found.versions, data), last: data, similar: [...found.similar, ...data.similar_keys ?? []],
+                columns: found.columns.length > 0 ? found.columns : data.key_columns});
         }
     }, [data]);
     return {...found, error, isSearching, set};
@@ -66,9 +67,9 @@ const timeline = (versions, chosen) => h('ol.timeline', versions.map((version) =
         contents(version));
 }));
 
-/** @param {Row} row @param {Api.Scan} scan @param {Api.Row[]} similar */
-const neverSeen = ({stream, table}, {earliest}, similar) => card({}, empty('history', 'The stream has no event of this row', [
-    'None of its events has this key. ',
+/** @param {Row} row @param {Api.Scan} scan @param {Api.Row[]} similar @param {string[]} columns of the key */
+const neverSeen = ({stream, table}, {earliest}, similar, columns) => card({}, empty('history', 'The stream has no event of this row', [
+    'None of its events has this key', columns.length > 0 && [' in ', isolated(listed(columns))], '. ',
     'A row that has not changed since its table was published appears only after a backfill.',
     Number(earliest) > 0 && ` Retention has deleted the events before offset ${offset(earliest)}.`,
 ], h('div.actions',
@@ -78,10 +79,14 @@ const neverSeen = ({stream, table}, {earliest}, similar) => card({}, empty('hist
 
 /** @type {Component<Row & {version?: string}>} */
 const Versions = component(({version, ...row}) => {
-    const {versions, last, similar, error, isSearching, stopped, wanted, set} = useHistory(row);
-    return loaded({data: last, error}, ({table, scan, next}) => {
+    const {versions, last, similar, columns, error, isSearching, stopped, wanted, set} = useHistory(row);
+    // Spaces and quotes can belong to a text, so the key is first searched as it was typed. Truncates and gaps have no key.
+    const bare = bareKey(row.rowKey);
+    const triesBare = last?.next === null && bare !== '' && bare !== row.rowKey && !versions.some(({event}) => event.metadata.key);
+    useLayoutEffect(() => void (triesBare && amend({key: bare})), [triesBare]);
+    return loaded({data: triesBare ? undefined : last, error}, ({table, scan, next}) => {
         if (versions.length === 0 && next === null) {
-            return neverSeen(row, scan, similar);
+            return neverSeen(row, scan, similar, columns);
         }
         const chosen = version ?? offset(versions[0]?.event.offset ?? '');
         const [end, from, earliest] = [Number(scan.end), Number(scan.from), Number(scan.earliest)];

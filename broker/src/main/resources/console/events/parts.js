@@ -1,5 +1,5 @@
 // How an event looks, in a list and on its own.
-import {useQuery} from '../api/hooks.js';
+import {useQuery, useSettled} from '../api/hooks.js';
 import {download} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
@@ -145,6 +145,12 @@ export function useDerivedTables(stream) {
 export function useTableNames(stream) {
     const derived = useDerivedTables(stream);
     return useTables(stream)?.map(({name}) => name).concat(derived);
+}
+
+/** The whole name of a table or a pattern, once somebody has stopped typing it. @param {string} stream @param {string} typed */
+export function useWholeName(stream, typed) {
+    const {data, error} = useQuery(useSettled(typed) === typed && typed.trim() !== '' && queries.tableNames(stream, typed));
+    return {name: data?.tables.length === 1 ? data.tables[0] : undefined, error: error?.passes ? undefined : error};
 }
 
 /** @param {Api.Event['metadata']} metadata */

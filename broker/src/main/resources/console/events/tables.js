@@ -8,7 +8,7 @@ import {Field} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, notice, PageHead} from '../ui/layout.js';
 import {pager, table} from '../ui/table.js';
-import {isolated, mark, mono, muted, nameLink, Time} from '../ui/text.js';
+import {isolated, keyColumns, mark, mono, muted, nameLink, Time} from '../ui/text.js';
 import {WithStream} from './parts.js';
 
 const LIVE = {everyMillis: 5000};
@@ -29,7 +29,7 @@ const pages = ({segments, query}, next) => (next !== null || 'cursor' in query) 
 /** @param {string} stream @param {Api.TableDescription[]} tables */
 const tableList = (stream, tables) => table('Tables', tables, ({name}) => name, [
     {title: 'Table', kind: 'wide', cell: (row) => [nameLink(href(['tables'], {stream, table: row.name}), row.name), ' ', stateOf(row)]},
-    {title: 'Key', cell: ({key}) => (key.length > 0 ? mono(key.join(', ')) : muted('none'))},
+    {title: 'Key', cell: ({key}) => keyColumns(key)},
     {title: 'Columns', kind: 'number', cell: ({columns}) => count(columns.length)},
     {title: 'Newest version', cell: (row) => Time({at: row.stored_at})},
 ]);

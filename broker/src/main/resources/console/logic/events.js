@@ -20,6 +20,10 @@ export function keyText(key) {
     return columns.map(([name, value]) => (columns.length === 1 ? '' : `${name}=`) + plain(value)).join(', ');
 }
 
+/** A key without the spaces of psql and the quotes of SQL. @param {string} typed */
+export const bareKey = (typed) =>
+    typed.trim().replace(/^(['"])(.+)\1$/s, (_, quote, inner) => inner.replaceAll(quote + quote, quote));
+
 /** The changed columns of an update, as far as the event has their old values. @param {Api.Event} event @returns {Api.Difference[]} */
 export const differencesOf = (event) =>
     Object.entries(event.changes).map(([column, old]) => ({column, old, new: event.record?.[column] ?? null}));

@@ -48,3 +48,14 @@ export function withoutPassword(pasted) {
         : url.replace(/([?&])(?:ssl)?password=[^&]*/gi, '$1').replace(/(:\/\/[^:/]*):.*@/s, '$1@')
             .replace(/([?&])&+/g, '$1').replace(/[?&]$/, '');
 }
+
+/** What may be stored of a connection string. It is empty if a password could remain in it. @param {string} pasted */
+export function storableUrl(pasted) {
+    const url = withoutPassword(pasted);
+    // While somebody types a password, the @ that would end it is still missing.
+    const isPlain = /^(jdbc:)?postgres(ql)?:\/\/([^\s:/@]+@[^\s@]*|[^\s:/@]*(:\d+)?\/[^\s@]*)$/.test(url);
+    return isPlain && !/pass|pwd/i.test(url.replace(/^[^?]*/, '')) ? url : '';
+}
+
+/** @param {string} pasted */
+export const hasPassword = (pasted) => /:\/\/[^:/]*:.*@|password\s*=/is.test(pasted);

@@ -1,7 +1,10 @@
 // A transform as the lines of a form, and in words.
 import {counted, listed} from './format.js';
 
-/** @typedef {{kind: 'exclude' | 'mask' | 'rename' | 'include', table: string, column: string, to: string}} Rule */
+/**
+ * `whole` is the name that the node has made of `table`, which is as it was typed.
+ * @typedef {{kind: 'exclude' | 'mask' | 'rename' | 'include', table: string, whole?: string, column: string, to: string}} Rule
+ */
 /**
  * `format` is `body` if the expression builds the message.
  * @typedef {{rules: Rule[], format: string, body: string, allowsUnknown: boolean, context?: Api.Transform['context']}} TransformFields
@@ -36,7 +39,7 @@ function byTable(rules, kind, value) {
  */
 export function transformOf({rules, format, body, allowsUnknown, context}) {
     const complete = rules.filter(({kind, column}) => column !== '' || kind === 'include')
-        .map((rule) => ({...rule, table: rule.table.trim() || '*.*'}));
+        .map((rule) => ({...rule, table: rule.whole ?? (rule.table.trim() || '*.*')}));
     /** @type {unknown[][]} */
     const members = [
         ...LISTS.map((kind) => [kind, byTable(complete, kind, (own) => own.map(({column}) => column).filter(Boolean))]),

@@ -1,5 +1,7 @@
 // The frame around all pages.
 import {useEffect, useErrorBoundary, useLayoutEffect, useRef, useState} from 'preact/hooks';
+// Signing out deletes the drafts, also if no form has been opened since the page was loaded.
+import '../api/drafts.js';
 import {useQuery, useStore, useTask} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {session} from '../api/session.js';

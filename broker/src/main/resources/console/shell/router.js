@@ -24,9 +24,17 @@ export function go(address) {
     location.hash = address;
 }
 
+/** Names this entry of the browser's history. Back and a reload find the name again, and a new visit of the view gets another. */
+export function visitId() {
+    if (!history.state?.visit) {
+        history.replaceState({visit: Math.random().toString(36).slice(2)}, '');
+    }
+    return `visit ${history.state.visit}`;
+}
+
 /** Changes parameters of the view without a new entry in the browser's history, as while somebody types. @param {QueryValues} change */
 export function amend(change) {
     const {segments, query} = currentRoute.get();
-    history.replaceState(null, '', href(segments, {...query, ...change}));
+    history.replaceState(history.state, '', href(segments, {...query, ...change}));
     readAddress();
 }

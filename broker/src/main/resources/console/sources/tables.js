@@ -6,6 +6,7 @@ import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
 import {compact, count, counted, listed, sentence} from '../logic/format.js';
+import {isFound} from '../logic/names.js';
 import * as outcomes from '../logic/outcomes.js';
 import {refusal} from '../logic/scopes.js';
 import {amend} from '../shell/router.js';
@@ -15,7 +16,7 @@ import {Field, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, notice} from '../ui/layout.js';
 import {pager, table} from '../ui/table.js';
-import {isolated, mark, mono, muted, nameLink, prose} from '../ui/text.js';
+import {isolated, keyColumns, mark, muted, nameLink, prose} from '../ui/text.js';
 import {columnButtons, excludedNote} from './columns.js';
 import {FullIdentity} from './old-values.js';
 import {useOtherRole} from './report.js';
@@ -26,7 +27,7 @@ const LISTED = 50;
 const IDENTITIES = {default: 'Default', full: 'Full, with old values', index: 'Index', nothing: 'Nothing'};
 
 /** @param {Api.Table[]} tables @param {string} search */
-export const matching = (tables, search) => tables.filter(({name}) => name.toLowerCase().includes(search.trim().toLowerCase()));
+export const matching = (tables, search) => tables.filter(({name}) => isFound(name, search));
 
 /**
  * @param {Api.Table[]} tables
@@ -38,7 +39,7 @@ export const tableList = (tables, name, ...more) => (tables.length === 0
     : [table('Tables', tables.slice(0, LISTED), (row) => row.name, [
         {title: 'Table', kind: 'wide', cell: (row) => [name(row), excludedNote(row),
             row.problem && h('span.error', prose(sentence(row.problem)))]},
-        {title: 'Key', cell: ({key}) => (key.length > 0 ? mono(key.join(', ')) : muted('none'))},
+        {title: 'Key', cell: ({key}) => keyColumns(key)},
         {title: 'Replica identity', cell: (row) => IDENTITIES[row.replica_identity]},
         {title: 'Estimated rows', kind: 'number', cell: (row) => compact(row.estimated_rows)},
         ...more,

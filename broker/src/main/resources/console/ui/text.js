@@ -53,3 +53,7 @@ export const Time = component(({at, ago}) => {
     const title = timestamp(at, utc) + (utc ? ' UTC' : '');
     return h('time', {dateTime: at, title}, ago ? relative(at, Date.now()) : clock(at, utc, Date.now()));
 });
+
+/** The key of a table, which wraps between its columns. @param {string[]} columns */
+export const keyColumns = (columns) => (columns.length === 0 ? muted('none') : columns.map((column, index) =>
+    [h('code.key-column', isolated(column), index < columns.length - 1 && ','), ' ']));

@@ -1,12 +1,15 @@
-// Steps 1 and 2: a database and its tables. The connection string has a password, so it is never in the address.
-import {useState} from 'preact/hooks';
+// Steps 1 and 2: a database and its tables. The connection string has a password, so it is never in the address, and is stored
+// without the password.
+import {useLayoutEffect, useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
+import {forgetDraft, useDraft} from '../api/drafts.js';
 import {useForm, useQuery, useSettled, useStore} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {href} from '../logic/address.js';
 import {count, counted} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
-import {go} from '../shell/router.js';
+import {hasPassword, storableUrl} from '../logic/shell.js';
+import {amend, go} from '../shell/router.js';
 import {watched} from '../shell/watch.js';
 import {reportView} from '../sources/report.js';
 import {matching, tableList} from '../sources/tables.js';
@@ -23,6 +26,27 @@ import {stepper} from './steps.js';
 
 /** @typedef {Api.Database & {name: string}} Named */
 
+/** The source that was checked is `database`. `chosenFor` is the database, without its password, to which the choice of tables belongs. */
+const EMPTY = {
+    url: '', name: '', accepts: false, lostPassword: false,
+    database: /** @type {Named | undefined} */ (undefined), slots: /** @type {string[]} */ ([]),
+    chosenFor: '', slot: '', publication: '', ticked: /** @type {string[] | undefined} */ (undefined),
+};
+
+const DRAFT = 'connect';
+
+/** @typedef {{fields: typeof EMPTY, set: (change: Partial<typeof EMPTY>) => void}} Draft */
+
+/**
+ * A string is stored only once it has its host, because before that the password could be taken for a port.
+ * @param {typeof EMPTY} fields
+ */
+function storable({url, database, ...fields}) {
+    const isWhole = database !== undefined && storableUrl(url) === database.url;
+    return {...fields, url: /@.*\//.test(url) || database ? storableUrl(url) : '', database: isWhole ? database : undefined,
+        lostPassword: fields.lostPassword || hasPassword(url)};
+}
+
 /** The publication and unread slots cannot be judged before the next step has chosen among them. @param {Api.Report} report */
 const beforeTables = (report) =>
     ({...report, findings: report.findings.filter(({check}) => !['publication', 'other_slots'].includes(check))});
@@ -34,10 +58,9 @@ const unreadSlots = ({findings, database: address}) => [...findings.find(({check
 /** @param {Named} database @param {(report: Api.Report) => void} onDone @returns {import('../sources/report.js').Fixer} */
 const fixer = (database, onDone) => ({action: (statements, as) => actions.fixDatabase(database, statements, as), onDone});
 
-/** @type {Component<{first: Named | undefined, onNext: (database: Named, slots: string[]) => void}>} */
-const Connection = component(({first, onNext}) => {
+/** @type {Component<Draft & {onNext: (database: Named, slots: string[]) => void}>} */
+const Connection = component(({fields, set, onNext}) => {
     const taken = useStore(watched).cluster?.sources.map(({name}) => name) ?? [];
-    const [fields, set] = useForm({url: first?.url ?? '', name: first?.name ?? '', accepts: first?.accept_decoding_bugs ?? false});
     const [checked, setChecked] = useState(/** @type {{database: Named, report: Api.Report} | undefined} */ (undefined));
     const {busy, error, run} = useRunner();
     const database = {url: fields.url.trim(), name: fields.name || (taken.includes('main') ? '' : 'main'),
@@ -50,14 +73,18 @@ const Connection = component(({first, onNext}) => {
     const action = actions.checkDatabase(database);
     return [
         card({}, form(() => run(async () => show(await send(action))),
-            Field({label: 'Connection string', value: fields.url, onInput: (url) => set({url}), required: true, code: true,
+            Field({label: 'Connection string', value: fields.url, required: true, code: true,
+                onInput: (url) => set({url, lostPassword: false, database: undefined}),
                 placeholder: 'postgresql://user:password@host/database?sslmode=require',
                 hint: 'Paste it as your provider shows it, but not that of a pooler. Its password is stored encrypted.'}),
-            Field({label: 'Name of the source', value: fields.name, onInput: (name) => set({name}), pattern: NAME_PATTERN,
-                required: taken.includes('main'), placeholder: taken.includes('main') ? '' : 'main',
+            fields.lostPassword && notice('info', 'The browser does not store the password. Add it again, or paste the whole string. '
+                + 'Your other entries are kept.'),
+            Field({label: 'Name of the source', value: fields.name, onInput: (name) => set({name, database: undefined}),
+                pattern: NAME_PATTERN, required: taken.includes('main'), placeholder: taken.includes('main') ? '' : 'main',
                 hint: taken.includes(fields.name) ? ['A source has this name already. You can edit it on ',
                     h('a', {href: href(['sources', fields.name])}, 'its page'), '.'] : 'Its stream gets the same name.'}),
-            (fields.accepts || isOld) && checkbox('Accept the decoding bugs of this release', fields.accepts, (accepts) => set({accepts}),
+            (fields.accepts || isOld) && checkbox('Accept the decoding bugs of this release', fields.accepts,
+                (accepts) => set({accepts, database: undefined}),
                 'It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction.'),
             problem(error),
             h('div.actions', adminButton({label: report ? 'Check again' : 'Check the database',
@@ -106,19 +133,20 @@ async function add(source) {
     const added = await send(action);
     announce(action, added.existed ? outcomes.created(added) : outcomes.sourceStarted(added, 'added'));
     added.warnings?.forEach((warning) => toast('info', warning));
+    forgetDraft(DRAFT);
     go(href(['new-consumer'], {stream: added.stream}));
 }
 
-/** @type {Component<{database: Named, slots: string[], onBack: () => void}>} */
-const TableChoice = component(({database, slots, onBack}) => {
-    const [{slot, publication, ticked, round, open}, set] =
-        useForm({slot: '', publication: '', ticked: /** @type {string[] | undefined} */ (undefined), round: 0, open: false});
+/** @type {Component<Draft & {database: Named}>} */
+const TableChoice = component(({database, fields: {slots, slot, publication, ticked}, set}) => {
+    const [{round, open}, setView] = useForm({round: 0, open: slot !== '' || publication !== ''});
     const own = {...database, slot: slot.trim() || undefined, publication: publication.trim() || undefined};
     const state = useQuery(actions.listTables({...database, publication: useSettled(own.publication, 800)}), {keep: true});
-    const tables = ticked ?? state.data?.tables.filter((table) => table.published).map(({name}) => name) ?? [];
+    // A table may have been dropped since it was ticked, and could then not be unticked.
+    const tables = state.data?.tables.filter((table) => ticked?.includes(table.name) ?? table.published).map(({name}) => name) ?? [];
     const source = {...own, tables};
     const {busy, error, run} = useRunner();
-    const again = () => set({round: round + 1});
+    const again = () => setView({round: round + 1});
     const [tried, setTried] = useState('');
     const attempt = JSON.stringify([source, round]);
     const refused = tried === attempt ? error : undefined;
@@ -132,9 +160,11 @@ const TableChoice = component(({database, slots, onBack}) => {
             ? empty('source', 'This database has no tables', 'Create one with a primary key, then go back and check again.')
             : Picker({tables: data.tables, chosen: tables, onChange: (chosen) => set({ticked: chosen})})))),
         card({}, form(capture,
-            slots.map((name) => checkbox(`Use the slot ${name}`, slot === name, (checked) => set({slot: checked ? name : '', open: true}),
-                'Nobody reads it. Tick this if you made it for Penstock, and name its publication below.')),
-            h('details', {open, onToggle: (event) => set({open: event.currentTarget.open})},
+            slots.map((name) => checkbox(`Use the slot ${name}`, slot === name, (checked) => {
+                set({slot: checked ? name : ''});
+                setView({open: true});
+            }, 'Nobody reads it. Tick this if you made it for Penstock, and name its publication below.')),
+            h('details', {open, onToggle: (event) => setView({open: event.currentTarget.open})},
                 h('summary', 'Use a slot or publication that I made myself'), h('div.stack', fieldRow(
                     Field({label: 'Slot', value: slot, onInput: (text) => set({slot: text}), code: true,
                         hint: 'It must use the plugin pgoutput.'}),
@@ -143,24 +173,34 @@ const TableChoice = component(({database, slots, onBack}) => {
             lacksPublication && notice('info', missing),
             !missing && [Verdict({database: source, refused, onFixed: again, key: `${round} ${refused}`}),
                 disclosure('Show the equivalent command', equivalent(actions.addSource(source)))],
-            h('div.actions', button({label: 'Back', onClick: onBack}), !missing && button({label: 'Check again', onClick: again}),
+            h('div.actions', button({label: 'Back', onClick: () => go('#/connect')}),
+                !missing && button({label: 'Check again', onClick: again}),
                 adminButton({label: `Capture ${counted(tables.length, 'table')}`, look: 'primary', icon: 'arrow', busy,
                     refusal: missing})))),
     ];
 });
 
 /** @type {Page} */
-export const page = component(() => {
-    const [{database, slots, step}, set] =
-        useForm({database: /** @type {Named | undefined} */ (undefined), slots: /** @type {string[]} */ ([]), step: 0});
+export const page = component(({route}) => {
+    const [fields, set] = useDraft(DRAFT, EMPTY, storable);
+    const {database} = fields;
+    const step = database && route.query.step === 'tables' ? 1 : 0;
+    useLayoutEffect(() => void (step === 0 && route.query.step && amend({step: undefined})), [route]);
+    /** @param {Named} checked @param {string[]} slots */
+    function onNext(checked, slots) {
+        const chosenFor = storableUrl(checked.url);
+        const isSame = chosenFor === fields.chosenFor;
+        set({database: checked, slots, chosenFor, ...(!isSame && {slot: '', publication: '', ticked: undefined})});
+        go(href(['connect'], {step: 'tables'}));
+    }
     return h('div.walk', {key: step},
         stepper(step),
         database && step === 1
             ? [PageHead({title: 'Choose tables', help: 'publications', takesFocus: true,
                 lead: 'Penstock creates a publication for them and a replication slot, unless you name your own. '
                     + 'You can add more tables later.'}),
-            TableChoice({database, slots, onBack: () => set({step: 0})})]
+            TableChoice({database, fields, set})]
             : [PageHead({title: 'Connect a database', help: 'postgres', takesFocus: database !== undefined,
                 lead: 'Penstock reads Postgres 14 or later through logical replication.'}),
-            Connection({first: database, onNext: (checked, unread) => set({database: checked, slots: unread, step: 1})})]);
+            Connection({fields, set, onNext})]);
 });

@@ -1,4 +1,5 @@
 // What the forms for a consumer group and for a destination have in common.
+import {forgetDraft, useDraft} from '../api/drafts.js';
 import {send} from '../api/http.js';
 import {filterFields, FilterTrial, tidy} from '../consumers/filter.js';
 import {useRisks} from '../consumers/risks.js';
@@ -8,7 +9,7 @@ import {href} from '../logic/address.js';
 import {selectedTables} from '../logic/conditions.js';
 import * as outcomes from '../logic/outcomes.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
-import {go} from '../shell/router.js';
+import {go, visitId} from '../shell/router.js';
 import {adminButton, announce} from '../ui/action.js';
 import {equivalent} from '../ui/code.js';
 import {checkbox, Choice, Field, fieldRow, form, NAME_PATTERN} from '../ui/form.js';
@@ -26,6 +27,19 @@ export const DEFAULTS = {
 
 /** @param {string | undefined} table one that the address names @returns {Fields} */
 export const firstFields = (table) => (table ? {...DEFAULTS, filter: {tables: [table]}, start: 'rows'} : DEFAULTS);
+
+/**
+ * The fields of a new group, which Back and a reload keep. The settings of a destination can hold secrets, so of the fields beside those
+ * of every group only the named ones are stored.
+ * @template {Fields} T
+ * @param {T} initial @param {string[]} stored @param {string} [purpose] of a destination, because each has a form of its own
+ */
+export function useGroupFields(initial, stored, purpose = '') {
+    const name = visitId() + purpose;
+    const [fields, set] = useDraft(name, initial, (all) => /** @type {Partial<T>} */ (
+        Object.fromEntries(Object.entries(all).filter(([field]) => field in DEFAULTS || stored.includes(field)))));
+    return /** @type {const} */ ([fields, set, () => forgetDraft(name)]);
+}
 
 /** Existing rows have the action read, so a filter that asks for them has to let it pass. @param {Fields} fields */
 function filterOf({filter, start, mode}) {
@@ -90,7 +104,8 @@ export const OldValues = component(({stream, fields, set}) => {
  * The name, the filter with its trial, the cards that are its children, and the button. `more` stands below the filter.
  * Actions apply only if it `getsEvents`, and not rows.
  * @type {Component<{stream: string, choice: Child, fields: Fields, set: Setter, more?: Child, getsEvents: boolean,
- *     action: Api.Action<Api.Created<{name: string, secret?: string}>>, label: string, refusal?: string, next?: string}>}
+ *     action: Api.Action<Api.Created<{name: string, secret?: string}>>, label: string, refusal?: string, next?: string,
+ *     onCreated: () => void}>}
  */
 export const GroupForm = component((props) => {
     const {stream, choice, fields, set, more, getsEvents, label, refusal, next = 'try', children} = props;
@@ -101,6 +116,7 @@ export const GroupForm = component((props) => {
     const {busy, error, run} = useRunner();
     async function create() {
         const consumer = await send(action);
+        props.onCreated();
         issued.set({consumer: consumer.name, secret: consumer.secret});
         announce(action, outcomes.created(consumer));
         go(href([next, fields.name]));

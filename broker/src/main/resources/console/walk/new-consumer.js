@@ -1,6 +1,5 @@
 // Step 3: a consumer group.
 import * as actions from '../api/actions.js';
-import {useForm} from '../api/hooks.js';
 import {maxDeliveriesField, removalField} from '../consumers/dialogs.js';
 import {WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
@@ -10,12 +9,12 @@ import {Choice, Field, fieldRow} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure, PageHead} from '../ui/layout.js';
 import {helpLink} from '../ui/text.js';
-import {behaviour, consumerOf, DEFAULTS, firstFields, GroupForm, OldValues, shape} from './group-form.js';
+import {behaviour, consumerOf, DEFAULTS, firstFields, GroupForm, OldValues, shape, useGroupFields} from './group-form.js';
 import {stepper} from './steps.js';
 
 /** @type {Component<{stream: string, choice: Child, table?: string}>} */
 const NewConsumer = component(({stream, choice, table}) => {
-    const [typed, set] = useForm({...firstFields(table), delivery: 'pull', visibility: ''});
+    const [typed, set, onCreated] = useGroupFields({...firstFields(table), delivery: 'pull', visibility: ''}, ['delivery', 'visibility']);
     const {name, filter, wantsOldValues, delivery, visibility} = typed;
     const isPulse = delivery === 'pulse';
     // The client of Prisma Pulse gets every new change as it is, so the other fields do not apply.
@@ -23,7 +22,7 @@ const NewConsumer = component(({stream, choice, table}) => {
     const action = actions.createGroup({...consumerOf(stream, fields),
         ...(isPulse ? {delivery} : {visibility_timeout: visibility || undefined})});
     return GroupForm({
-        stream, choice, fields, set, action, getsEvents: true, label: 'Create the group',
+        stream, choice, fields, set, onCreated, action, getsEvents: true, label: 'Create the group',
         more: fields.start === 'rows' && h('p.hint', 'It also gets the existing rows. To change that, open the settings below.'),
         refusal: isPulse && filter.tables?.length !== 1 ? 'Tick exactly one table for Prisma Pulse.' : undefined,
     },
