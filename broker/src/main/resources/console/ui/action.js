@@ -61,7 +61,8 @@ const TaskForm = component(({action, label, look = 'primary', task, failure = pr
     const refused = isSpent.current ? 'It could happen twice. Close this dialog, and look whether it has happened.'
         : obstacle ?? (action ? undefined : 'Complete the fields first.');
     const isSlow = useSettled(busy, SLOW_MILLIS) && busy;
-    return form(() => (obstacle || isSpent.current ? undefined : run(task)), children, action && !obstacle && equivalent(action), failure(error),
+    const submit = () => (obstacle || isSpent.current ? undefined : run(task));
+    return form(submit, children, action && !obstacle && equivalent(action), failure(error),
         isSlow && action && working(`No answer has arrived yet. The console waits for up to ${timeoutOf(action) / 60_000} minutes.`),
         h('footer.actions', button({label: 'Cancel', onClick: closeDialog}), button({label, look, busy, refusal: refused})));
 });
