@@ -37,7 +37,7 @@ public final class DeadLetters {
      *
      * @param lastDiedAt when the last of them died, or the start of 1970 if there is none
      */
-    public record Total(long count, Instant lastDiedAt) {}
+    public record Total(long total, Instant lastDiedAt) {}
 
     /** Counts the dead letters. With {@link #diedUntil} you can then redrive or purge those that were counted, and no others. */
     public Total total() {

@@ -285,7 +285,7 @@ public final class DeadLettersCommand extends ParentCommand {
             Instant given = diedUntil.time;
             Instant bound = given != null && given.isBefore(stored.lastDiedAt()) ? given : stored.lastDiedAt();
             String many = bound.equals(stored.lastDiedAt()) ? "all of them" : "those that died until " + bound;
-            consent.ask("group '" + group + "' has " + Quantities.count(stored.count(), "dead letter") + "; "
+            consent.ask("group '" + group + "' has " + Quantities.count(stored.total(), "dead letter") + "; "
                     + (all ? many : "number " + String.join(", ", numbers))
                     + " would be deleted, and could not be redriven any more");
             return deadLetters.diedUntil(bound);
