@@ -62,7 +62,7 @@ paths:
       tags:
       - groups
       summary: Create a group.
-      description: Repeating the request is no error.
+      description: "Repeating the request is no error. It then gets 200 and starts the missing backfills, or `GROUP_EXISTS` if the settings differ. A group that exists keeps its ordering if the request names none."
       security:
       - bearer:
         - admin
@@ -265,7 +265,7 @@ paths:
       tags:
       - groups
       summary: Change the given settings.
-      description: A new filter or mode applies from `scan` on.
+      description: "A new filter or mode applies from `scan` on. `stream`, `ordering` and `key_columns` cannot be changed. A `transform` keeps the parts that the request does not name, and `{}` removes all. An empty `dead_letter_group` removes it."
       security:
       - bearer:
         - admin
@@ -343,7 +343,7 @@ paths:
       tags:
       - groups
       summary: Pause a group.
-      description: Its leases continue.
+      description: "Its leases continue. Consumers can still acknowledge, and a receive waits as usual and returns no messages."
       security:
       - bearer:
         - admin
@@ -434,7 +434,7 @@ paths:
       tags:
       - groups
       summary: Move a group to another position.
-      description: Earlier receipts become invalid.
+      description: "Earlier receipts become invalid. Redriven messages that are not acknowledged are dropped. A dry run estimates `matching` if counting takes more than half a second, and a group with the mode `rows` may get fewer events. A repeated request moves the group again."
       security:
       - bearer:
         - admin
@@ -481,6 +481,7 @@ paths:
       tags:
       - groups
       summary: End the delays of the messages that wait after a failed delivery.
+      description: That includes the delays of `retry-later`. A repeated request retries the messages that have failed again.
       security:
       - bearer:
         - admin
@@ -527,7 +528,7 @@ paths:
       tags:
       - groups
       summary: "Remove one message from a group, without a receipt."
-      description: The event stays in the stream.
+      description: The event stays in the stream. A repeated request gets 404.
       security:
       - bearer:
         - admin
@@ -719,6 +720,7 @@ paths:
       tags:
       - messages
       summary: "Release messages that have failed, to be delivered again."
+      description: "A repeated request starts the delay again, or gets `LEASE_LOST` in an ordered group."
       security:
       - bearer:
         - consume
@@ -765,7 +767,7 @@ paths:
       tags:
       - messages
       summary: Release unhandled messages.
-      description: Their deliveries do not count.
+      description: Their deliveries do not count. A repeated request gets `LEASE_LOST`.
       security:
       - bearer:
         - consume
@@ -812,6 +814,7 @@ paths:
       tags:
       - messages
       summary: Make dead letters of messages that can never succeed.
+      description: "The group needs no `max_deliveries` for that. A repeated request gets `ok`, or `SETTLED` once the dead letter is stored."
       security:
       - bearer:
         - consume
@@ -858,7 +861,7 @@ paths:
       tags:
       - messages
       summary: Release messages that are to be delivered again after a delay.
-      description: Their deliveries do not count.
+      description: Their deliveries do not count. A repeated request gets `LEASE_LOST`.
       security:
       - bearer:
         - consume
@@ -905,6 +908,7 @@ paths:
       tags:
       - messages
       summary: Change the remaining time of leases.
+      description: A repeated request starts that time again.
       security:
       - bearer:
         - consume
@@ -1373,6 +1377,7 @@ paths:
       tags:
       - dead letters
       summary: "Deliver dead letters again, a limited number in each request."
+      description: An event on which `filter` fails stays a dead letter. A repeated request skips the messages that were redriven already.
       security:
       - bearer:
         - admin
@@ -1609,7 +1614,7 @@ paths:
       tags:
       - streams
       summary: Set the retention of a stream.
-      description: It replaces all limits.
+      description: "It replaces all limits. With a `retention` of null, the stream keeps all events."
       security:
       - bearer:
         - admin
@@ -1651,7 +1656,7 @@ paths:
       tags:
       - streams
       summary: Delete a stream with its events.
-      description: It must have no source and no groups.
+      description: "It must have no source and no groups. A new source can then have its name. A repeated request continues the deletion, and gets 404 when that is done."
       security:
       - bearer:
         - admin
@@ -2140,7 +2145,7 @@ paths:
       tags:
       - streams
       summary: Test a filter on the newest events.
-      description: '`transform` and `key_columns` only add warnings.'
+      description: '`transform` and `key_columns` only add warnings. The leader runs the test if there is one.'
       security:
       - bearer:
         - read
@@ -2323,6 +2328,7 @@ paths:
       tags:
       - groups
       summary: "Wait until a group, a webhook or a sink has finished everything that was committed before this request."
+      description: "A repeated request also waits for the commits in between, unless it has a `cursor`."
       security:
       - bearer:
         - consume
@@ -2395,6 +2401,7 @@ paths:
       tags:
       - documents
       summary: "Define documents, and begin to build the existing ones."
+      description: "A repeated request gets 200, or `DOCUMENTS_CONFLICT` for another definition. A tree that cannot be resolved gets `INVALID_REQUEST`, and a check that fails gets `SOURCE_CONFLICT` with its SQL."
       security:
       - bearer:
         - admin
@@ -2700,6 +2707,7 @@ paths:
       tags:
       - timers
       summary: "Add a timer, and wait up to 20 seconds until it has started."
+      description: "A repeated request gets 200, or `DOCUMENTS_CONFLICT` for another definition."
       security:
       - bearer:
         - admin
@@ -3764,6 +3772,7 @@ paths:
       tags:
       - sources
       summary: Run the doctor's checks on a database that is not added yet.
+      description: "With `name`, the check fails whenever `addSource` would refuse the same body."
       security:
       - bearer:
         - admin
@@ -4167,6 +4176,7 @@ paths:
       tags:
       - sources
       summary: "Copy a table's existing rows into the stream, between its changes."
+      description: "A repeated request gets 200 with the running backfill, whose rate it changes, or starts another one if that has ended."
       security:
       - bearer:
         - admin
@@ -5237,7 +5247,7 @@ paths:
       tags:
       - keys
       summary: Create a key.
-      description: Only this response has its secret.
+      description: "Only this response has its secret. A repeated request gets `KEY_EXISTS`, or creates another key if it has no `id`."
       security:
       - bearer:
         - admin
@@ -5273,7 +5283,7 @@ paths:
       tags:
       - keys
       summary: Create a new secret for a key.
-      description: The old one stays valid for a while.
+      description: "The old one stays valid for a while. During that time, another rotation gets `KEY_CHANGED`. An overlap of 0 is never refused, and ends all earlier secrets."
       security:
       - bearer:
         - admin
@@ -5318,6 +5328,7 @@ paths:
       tags:
       - keys
       summary: "Revoke a key, or only its secret before the last rotation."
+      description: Repeating the request is no error.
       security:
       - bearer:
         - admin
@@ -5388,7 +5399,7 @@ paths:
       tags:
       - webhooks
       summary: Create a webhook.
-      description: Only this response has the signing secret.
+      description: "Only this response has the signing secret. A repeated request gets `GROUP_EXISTS`, so rotate the secret if the response was lost."
       security:
       - bearer:
         - admin
@@ -5837,7 +5848,7 @@ paths:
       tags:
       - webhooks
       summary: Create a new signing secret.
-      description: The old one signs too for a while.
+      description: "The old one signs too for a while. During that time, another rotation gets `GROUP_CHANGED`. An overlap of 0 is never refused, and ends all earlier secrets."
       security:
       - bearer:
         - admin
@@ -6048,7 +6059,7 @@ paths:
       tags:
       - sinks
       summary: Create a sink.
-      description: "A destination that would silently lose or change events is refused, but one that is away is not."
+      description: "A destination that would silently lose or change events is refused, but one that is away is not. A repeated request gets 200. It gets `GROUP_EXISTS` if the settings differ, and always for a webhook."
       security:
       - bearer:
         - admin
@@ -6548,8 +6559,8 @@ paths:
       operationId: skipSinkEvent
       tags:
       - sinks
-      summary: Leave out the event at which a sink is held.
-      description: The destination then lacks it.
+      summary: Leave out the event at which a sink has stopped.
+      description: "The destination then lacks it. A repeated request with an `offset` gets `GROUP_CHANGED`. Without one, it may skip the next refused event."
       security:
       - bearer:
         - admin
@@ -6823,7 +6834,7 @@ paths:
       tags:
       - replays
       summary: Give a group or a webhook a range of events again.
-      description: It does not move.
+      description: "It does not move. A repeated request returns the replay while it runs, and begins another one after its end."
       security:
       - bearer:
         - admin

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Uploads files that deploy/release.sh has made to one destination. CONTRIBUTING.md#release lists the credentials of each.
+# Uploads files that deploy/release.sh has made to one destination. deploy/RELEASING.md lists the credentials of each.
 #   deploy/publish.sh TAG github|image|npm|pypi|maven
 # A destination without credentials is left out. npm and PyPI need none, because they trust the workflow, so NPM_PUBLISH=true and
 # PYPI_PUBLISH=true turn them on. NPM_CONFIG_REGISTRY and TWINE_REPOSITORY_URL name other registries than the usual ones.
@@ -70,7 +70,7 @@ to_npm() {
   registry=$(npm config get registry)
   # If the registry does not trust the job, npm says why only in its verbose log, and goes on with the user's own token. So it gets none.
   npm publish --userconfig "$work/npmrc" --registry "${registry%/}/" --loglevel verbose "./penstock-client-$version.tgz" ||
-    die "npm has not published the package. If it asks for a login, check the trusted publisher. See CONTRIBUTING.md#add-credentials."
+    die "npm has not published the package. If it asks for a login, check the trusted publisher. See deploy/RELEASING.md#add-credentials."
 }
 
 to_pypi() {
@@ -90,7 +90,7 @@ short_lived_pypi_token() {
   answer=$(echo "Authorization: Bearer $ACTIONS_ID_TOKEN_REQUEST_TOKEN" | request --header @- "$ACTIONS_ID_TOKEN_REQUEST_URL&audience=$audience") ||
     die "GitHub has not confirmed the identity of the job: $answer"
   answer=$(jq '{token: .value}' <<< "$answer" | request --json @- "$1/_/oidc/mint-token") ||
-    die "$1 has refused the job: $answer. Check the trusted publisher. See CONTRIBUTING.md#add-credentials."
+    die "$1 has refused the job: $answer. Check the trusted publisher. See deploy/RELEASING.md#add-credentials."
   jq -er .token <<< "$answer" || die "$1 has accepted the job, but sent no token"
 }
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Makes the files of a release in target/dist, and uploads nothing. See CONTRIBUTING.md#release.
+# Makes the files of a release in target/dist, and uploads nothing. See deploy/RELEASING.md.
 #   deploy/release.sh TAG          empties that directory, and makes all parts
 #   deploy/release.sh TAG PART...  adds these parts to it
 # The packages have the native libraries of this machine. So each platform makes its own, and the checksums come last.

@@ -1,5 +1,5 @@
 # The configuration in the image: a single node that takes its secrets from the environment. Further variables, such as
-# PENSTOCK_SOURCE__URL, set the other keys: docs/production/containers.md
+# PENSTOCK_SOURCE__URL, set the other keys: docs/production/install.md#run-in-containers
 cluster:
   id: penstock
   secret: { env: PENSTOCK_CLUSTER__SECRET }

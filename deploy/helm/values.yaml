@@ -20,7 +20,7 @@ replicas: 3
 # The entries of its Secret that a node gets in /etc/penstock, besides the files that penstock init writes. A Secret need not have them.
 nodeFiles: [cluster.secret, http.crt, http.key, s3-secret]
 
-# Forms a new cluster from a backup: docs/reference/kubernetes.md#restore-a-backup
+# Forms a new cluster from a backup: docs/production/kubernetes.md#restore-a-backup
 restore:
   # s3://BUCKET/PREFIX, or a directory of extraVolumeMounts.
   target: ""

@@ -12,7 +12,7 @@ after(() => rmSync(directory, {recursive: true}));
 
 /**
  * Builds the site of a small checkout.
- * @param {Record<string, string>} files what the checkout has in addition
+ * @param {Record<string, string | null>} files what the checkout has in addition, or with null what it lacks
  */
 function build(files) {
     const checkout = mkdtempSync(join(directory, 'checkout'));
@@ -20,15 +20,20 @@ function build(files) {
         'README.md': '# Penstock\n\nIt delivers\nchanges.\n',
         'CONTRIBUTING.md': '# Build\n',
         'broker/openapi.yaml': '',
+        'broker/target/commands.md': '# Commands\n\n[demo](#demo)\n',
+        'cluster-tests/target/commands.md': '\n## demo\n',
         'broker/src/main/resources/console/icon.svg': '',
         'docs/README.md': '# Manual\n\n## Guides\n\n1. [A guide](guide.md)\n',
         ...files,
     };
     for (const [file, text] of Object.entries(all)) {
-        mkdirSync(dirname(join(checkout, file)), {recursive: true});
-        writeFileSync(join(checkout, file), text);
+        if (text !== null) {
+            mkdirSync(dirname(join(checkout, file)), {recursive: true});
+            writeFileSync(join(checkout, file), text);
+        }
     }
-    const run = spawnSync(fileURLToPath(new URL('build', import.meta.url)), [FILES_URL, checkout], {encoding: 'utf8'});
+    const env = {...process.env, PENSTOCK_NO_BUILD: '1'};
+    const run = spawnSync(fileURLToPath(new URL('build', import.meta.url)), [FILES_URL, checkout], {encoding: 'utf8', env});
     const read = (/** @type {string} */ file) => readFileSync(join(checkout, 'target/manual', file), 'utf8');
     return {status: run.status, output: run.stdout + run.stderr, read};
 }
@@ -79,15 +84,24 @@ test('should show of an operation its scopes, and only the types that it takes',
     assert.deepEqual(shown.listed, {type: ['string', 'integer']});
 });
 
-test('should list the details below their guide', () => {
+test('should show the commands and the settings that Maven has generated', () => {
     const {status, output, read} = build({
-        'docs/README.md': '# Manual\n\n## Guides\n\n- [A guide](guide.md) ([in detail](rules.md))\n',
-        'docs/guide.md': '# Guide\n',
-        'docs/rules.md': '# The rules\n',
+        'docs/README.md': '# Manual\n\n## Reference\n\n- [Settings](reference/settings.md)\n',
+        'docs/reference/settings.md': '# Settings\n\n## Sinks\n',
+        'broker/target/sink-settings.md': '\n### kafka\n',
     });
 
     assert.equal(status, 0, output);
-    assert.match(read('llms.txt'), /\n- \[A guide]\(docs\/guide\.md\)\n {2}- \[The rules]\(docs\/rules\.md\)\n$/);
+    assert.match(read('commands.html'), /id="commands".*id="demo"/s);
+    assert.match(read('docs/reference/settings.html'), /id="sinks".*id="kafka"/s);
+    assert.match(read('llms.txt'), /\n- \[Commands]\(commands\.md\)\n/);
+});
+
+test('should fail without a generated page', () => {
+    const {status, output} = build({'docs/guide.md': '# Guide\n', 'broker/target/commands.md': null});
+
+    assert.notEqual(status, 0);
+    assert.match(output, /The page commands\.md needs broker\/target\/commands\.md/);
 });
 
 test('should fail for a page that the index does not list', () => {

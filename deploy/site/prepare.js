@@ -1,17 +1,24 @@
 // Writes the sources of the book: the pages that the index lists, the navigation, llms.txt, and the input of the API's viewer.
 // The pages keep the paths that they have in the checkout, so that the links between them need no change.
-import {cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
+import {cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {posix as path} from 'node:path';
 import {fromMarkdown} from 'mdast-util-from-markdown';
 import {toString} from 'mdast-util-to-string';
 import {visit} from 'unist-util-visit';
 import {parse} from 'yaml';
 
-/** @typedef {{title: string, pages: {title: string, file: string, isDetails?: boolean}[]}} Section */
+/** @typedef {{title: string, pages: {title: string, file: string}[]}} Section */
 
 const INDEX = 'docs/README.md';
-/** The text of the link to the details of a guide. The navigation has them below that guide, with their own title. */
-const DETAILS = 'in detail';
+/**
+ * The pages that consist of these files. Tests write those in a directory `target` from the definitions of the program. The repository and
+ * the packages lack them, so no page of the manual links to their headings.
+ * @type {Record<string, string[]>}
+ */
+const PARTS = {
+    'commands.md': ['broker/target/commands.md', 'cluster-tests/target/commands.md'],
+    'docs/reference/settings.md': ['docs/reference/settings.md', 'broker/target/sink-settings.md'],
+};
 const [filesUrl, sources] = process.argv.slice(2);
 
 /** @param {string} url */
@@ -28,6 +35,7 @@ function readSections() {
     const start = [
         {title: 'Overview', file: 'README.md'},
         {title: 'Contents', file: INDEX},
+        {title: 'Commands', file: 'commands.md'},
         {title: 'Operations of the API', file: 'api.md'},
     ];
     /** @type {Section[]} */
@@ -41,14 +49,22 @@ function readSections() {
                 const file = path.join('docs', link.url.replace(/#.*/, ''));
                 if (isRelative(link.url) && file.endsWith('.md') && !known.has(file)) {
                     known.add(file);
-                    const isDetails = toString(link) === DETAILS;
-                    const title = toString(isDetails ? fromMarkdown(readFileSync(file)).children[0] : link);
-                    sections.at(-1)?.pages.push({title, file, isDetails});
+                    sections.at(-1)?.pages.push({title: toString(link), file});
                 }
             });
         }
     }
     return sections;
+}
+
+/** @param {string} page */
+function read(page) {
+    const parts = PARTS[page] ?? [page];
+    const missing = parts.filter(part => !existsSync(part));
+    if (missing.length > 0) {
+        fail(`The page ${page} needs ${missing.join(' and ')}. Maven generates the files in target, unless PENSTOCK_NO_BUILD is set.`);
+    }
+    return parts.map(part => readFileSync(part, 'utf8')).join('');
 }
 
 /**
@@ -57,7 +73,7 @@ function readSections() {
  * @param {Set<string>} onSite
  */
 function adapt(file, onSite) {
-    let text = readFileSync(file, 'utf8');
+    let text = read(file);
     // The nodes are visited from the last to the first, so that an edit moves none of those that are still to come.
     visit(fromMarkdown(text), node => {
         const [start, end] = [node.position?.start.offset ?? 0, node.position?.end.offset];
@@ -100,7 +116,7 @@ function forViewer(_key, value) {
  * @param {string} mark what begins a heading
  */
 function listOf(sections, mark) {
-    const item = (/** @type {Section['pages'][0]} */ page) => `${page.isDetails ? '  ' : ''}- [${page.title}](${page.file})\n`;
+    const item = (/** @type {Section['pages'][0]} */ page) => `- [${page.title}](${page.file})\n`;
     return sections.map(({title, pages}) => `${mark} ${title}\n\n${pages.map(item).join('')}`).join('\n');
 }
 

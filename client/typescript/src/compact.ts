@@ -1,4 +1,4 @@
-// Reads messages and writes receipts in the form of docs/reference/api-groups.md#the-compact-form.
+// Reads messages and writes receipts in the form of docs/internals/compact-form.md.
 
 /** What is needed of a message to complete the next one. */
 export interface Whole {

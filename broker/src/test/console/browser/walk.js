@@ -227,10 +227,10 @@ export const walk = {
 
     async 'should search the manual'(tab) {
         const [manual] = await Promise.all([tab.waitForEvent('popup'), press(tab, 'Manual')]);
-        await press(manual.getByRole('navigation'), 'What can lose data');
-        await sees(manual.getByRole('heading'), 'What can lose data');
+        await press(manual.getByRole('navigation'), 'What Penstock promises, and what can lose data');
+        await sees(manual.getByRole('heading'), 'What Penstock promises');
         await type(manual, 'Search the manual', 'replay events');
-        await sees(manual.getByRole('list', {name: 'Search results'}), 'Replay events');
+        await sees(manual.getByRole('list', {name: 'Search results'}), 'Replay and read a stream');
         await assertAccessible(manual);
         await manual.close();
     },

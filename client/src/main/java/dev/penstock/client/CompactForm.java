@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads messages and writes receipts in the form of docs/reference/api-groups.md#the-compact-form. Stateless. */
+/** Reads messages and writes receipts in the form of docs/internals/compact-form.md. Stateless. */
 final class CompactForm extends JsonDeserializer<List<Message>> {
 
     @Override

@@ -40,6 +40,9 @@ class FirstHourIT {
             sed "s|@VERSION@|$VERSION|; s|@DOWNLOADS@|file://$PWD|" "$DEPLOY/install.sh.in" | sh
             """;
 
+    /** A section of the last step, which a reader takes in place of ending the trial. */
+    private static final String THREE_NODES = "Run three nodes and kill one";
+
     @TempDir
     private Path home;
 
@@ -86,7 +89,7 @@ class FirstHourIT {
                 Reader reader = new Reader(shell, postgres)) {
             reader.typeInBoth("cd " + Shell.quoted(CHECKOUT) + "\n");
             for (Path step : steps) {
-                reader.follow(Files.readString(step));
+                reader.follow(without(step, THREE_NODES));
             }
 
             assertThat(reader.demoNodes()).hasSize(3);
@@ -95,7 +98,7 @@ class FirstHourIT {
         }
     }
 
-    /** It also takes the two pages that go on with the node of the last step. */
+    /** It also replays events on the node of the last step, and then replaces that node with three. */
     @Test
     @Tag("nightly")
     @Tag("third-3")
@@ -108,17 +111,18 @@ class FirstHourIT {
         shell.export("JAVA_HOME", home);
         String exportPath = matches(shell.run(INSTALL), "(export PATH=.*\n)").get(0);
         Path installed = home.resolve(".local/lib/penstock/" + Shell.VERSION);
-        List<Path> pages = new ArrayList<>(steps(installed));
-        pages.add(installed.resolve("docs/get-started/replay.md"));
-        pages.add(installed.resolve("docs/get-started/three-nodes.md"));
+        List<Path> steps = steps(installed);
+        String replay = Files.readString(installed.resolve("docs/consume/replay.md"));
 
         try (TestPostgres postgres = developersPostgres();
                 Reader reader = new Reader(shell, postgres)) {
             reader.typeInBoth(exportPath);
-            for (Path page : pages) {
-                reader.follow(Files.readString(page)
-                        .replaceAll("(?s)## (Put the program on the PATH|End the trial).*?\n## ", "## "));
+            for (Path step : steps) {
+                reader.follow(without(step, "Put the program on the PATH", "End the trial", THREE_NODES));
             }
+            reader.follow(replay.substring(0, replay.indexOf("\n## Positions\n")));
+            reader.follow(matches(Files.readString(steps.getLast()), sections(THREE_NODES))
+                    .getFirst());
 
             assertThat(reader.demoNodes())
                     .hasSize(3)
@@ -145,6 +149,15 @@ class FirstHourIT {
         }
         assertThat(steps).hasSize(5);
         return steps;
+    }
+
+    private static String without(Path page, String... headings) throws IOException {
+        return Files.readString(page).replaceAll(sections(headings), "");
+    }
+
+    /** Returns a regular expression whose first group is a section with one of these headings. */
+    private static String sections(String... headings) {
+        return "(?s)(## (?:" + String.join("|", headings) + ").*?\n)(?=## )";
     }
 
     private static List<Path> links(Path page, String before) throws IOException {

@@ -43,10 +43,9 @@ class VersionIT {
         assertThat(deploy.resolve("../client/python/pyproject.toml"))
                 .content()
                 .contains("version = \"" + version + "\"");
-        assertThat(deploy.resolve("../docs/production/install.md")).content().contains("/download/v" + version + "/");
-        assertThat(deploy.resolve("../docs/production/containers.md"))
+        assertThat(deploy.resolve("../docs/production/install.md"))
                 .content()
-                .contains("release.sh v" + version + " ");
+                .contains("/download/v" + version + "/", "release.sh v" + version + " ");
         assertThat(deploy.resolve("../CHANGELOG.md")).content().contains("## " + version + "\n");
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads an expression by recursive descent; the grammar is in docs/reference/expressions.md. One use. */
+/** Reads an expression by recursive descent; the grammar is in docs/shape/filters.md#expressions. One use. */
 final class Parser {
 
     static final int MAX_LIST = 1_000;

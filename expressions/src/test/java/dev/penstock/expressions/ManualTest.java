@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Every example in the table of docs/reference/filters.md. */
+/** The examples of filters and the limits in docs/shape/filters.md. */
 class ManualTest {
 
     private static final Pattern ROW =
@@ -18,7 +17,7 @@ class ManualTest {
 
     @Test
     void shouldDoWhatTheManualShows() throws IOException {
-        List<Matcher> rows = Files.readAllLines(Path.of("../docs/reference/filters.md")).stream()
+        List<Matcher> rows = ManualExamples.ofFilters().stream()
                 .map(ROW::matcher)
                 .filter(Matcher::matches)
                 .toList();
@@ -40,12 +39,14 @@ class ManualTest {
 
     @Test
     void shouldNameTheBoundsOfTheManual() throws IOException {
-        String manual =
-                Files.readString(Path.of("../docs/reference/filters.md")).replaceAll("\\s+", " ");
+        String manual = Files.readString(ManualExamples.PAGE);
 
         assertThat(manual)
-                .contains("Limits: 4,096 characters, 32 nested levels, 1,000 literals in a list, 16 steps in a path,"
-                        + " arrays of 100,000 elements")
+                .contains("| Length of a filter's `where` | 4,096 characters |")
+                .contains("| Nesting | 32 levels |")
+                .contains("| Literals in a list | 1,000 |")
+                .contains("| Steps in a member such as `record.doc.a` | 16 |")
+                .contains("| Elements of an array for `in` | 100,000 |")
                 .contains("20 million steps");
         assertThat(Where.MAX_CHARACTERS).isEqualTo(4_096);
         assertThat(Tokens.MAX_DEPTH).isEqualTo(32);

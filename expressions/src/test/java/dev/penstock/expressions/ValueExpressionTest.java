@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.penstock.storage.json.JsonOutput;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,12 +36,12 @@ class ValueExpressionTest {
 
     @Test
     void shouldDoWhatTheManualShows() throws IOException {
-        String manual = Files.readString(Path.of("../docs/reference/expressions.md"));
+        String manual = Files.readString(ManualExamples.PAGE);
+        List<String> examples = ManualExamples.ofValues();
         List<Matcher> rows =
-                manual.lines().map(EXAMPLE::matcher).filter(Matcher::matches).toList();
+                examples.stream().map(EXAMPLE::matcher).filter(Matcher::matches).toList();
 
-        assertThat(rows).hasSize((int)
-                manual.lines().filter(line -> line.startsWith("| `{")).count());
+        assertThat(rows).isNotEmpty().hasSameSizeAs(examples);
         for (Matcher row : rows) {
             byte[] event = NativeJson.insert(row.group(1));
             if (row.group(3) == null) {

@@ -5,7 +5,7 @@ import dev.penstock.storage.model.ColumnType;
 import java.util.Optional;
 
 /**
- * One column of an event's row. Its values refer to the event's bytes, and have the forms that docs/reference/events.md describes.
+ * One column of an event's row. Its values refer to the event's bytes, and have the forms that docs/consume/events.md describes.
  *
  * @param type empty if the event has no version
  * @param value {@link JsonSlice#ABSENT} if the column is {@linkplain #unchanged unchanged} or omitted

@@ -48,7 +48,7 @@ public record AwsSettings(
         @ConfigKey(
                 key = "endpoint",
                 doc =
-                        "The URL at which the provider is asked, in place of the [usual one](../production/aws.md#credentials).",
+                        "The URL at which the provider is asked, in place of the [usual one](../production/security.md#credentials-for-aws).",
                 pattern = S3Settings.ENDPOINT + "(/[A-Za-z0-9_.~/?&=:+-]*)?",
                 patternInWords = "a URL with http or https")
         Optional<String> endpoint,
@@ -66,14 +66,16 @@ public record AwsSettings(
 
         @ConfigKey(
                 key = "rds_logins",
-                doc = "Sources and Postgres sinks [log in with IAM](../production/aws.md#rds-and-aurora) as these.",
+                doc =
+                        "Sources and Postgres sinks [log in with IAM](../production/security.md#rds-and-aurora) as these.",
                 pattern = "[^:/]+@(\\*\\.)?[A-Za-z0-9_.-]+(:[0-9]{1,5})?",
                 patternInWords = "ROLE@HOST or ROLE@HOST:PORT, where the host may begin with *.")
         List<String> rdsLogins,
 
         @ConfigKey(
                 key = "sinks",
-                doc = "The destinations for which [sinks may use these credentials](../production/aws.md#sinks).",
+                doc =
+                        "The destinations for which [sinks may use these credentials](../production/security.md#sinks-in-aws).",
                 pattern = "(\\*\\.)?[A-Za-z0-9_.-]+(:[0-9]{1,5})?(/[A-Za-z0-9_./-]*\\*?)?",
                 patternInWords =
                         "HOST, HOST:PORT or HOST/ACCOUNT/NAME, where the host may begin and the name may end with an asterisk")

@@ -37,7 +37,7 @@ public record BackupSettings(
 
         @ConfigKey(
                 key = "no_gap",
-                doc = "Postgres [keeps the changes](backup.md#lose-no-change) that no backup has yet.",
+                doc = "Postgres [keeps the changes](../production/backup.md#lose-no-change) that no backup has yet.",
                 fallback = "false")
         boolean noGap,
 
@@ -60,6 +60,6 @@ public record BackupSettings(
         @ConfigKey(key = "s3", doc = "How to reach the bucket.")
         Optional<S3Settings> s3) {
 
-    /** On two busy cores this takes less than a fifth from delivery; docs/production/backup.md has the figures. */
+    /** On two busy cores this takes less than a fifth from delivery; docs/reference/performance.md has the figures. */
     public static final String DEFAULT_RATE = "8MiB";
 }

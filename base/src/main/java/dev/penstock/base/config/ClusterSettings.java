@@ -33,7 +33,7 @@ public record ClusterSettings(
         @ConfigKey(
                 key = "finalize_upgrade_after",
                 doc =
-                        "Time without a restart of a node after which an [upgrade](../production/upgrade.md#upgrade-the-cluster) is finished. The default spans a weekend; `3650d` leaves it to you.",
+                        "Time without a restart of a node after which an [upgrade](../production/upgrade.md#upgrade-the-cluster) is finalized. The default spans a weekend; `3650d` leaves it to you.",
                 fallback = "3d",
                 atLeast = "0s",
                 atMost = "3650d")

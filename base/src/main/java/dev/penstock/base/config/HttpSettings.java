@@ -21,7 +21,7 @@ public record HttpSettings(
                 doc = "Address for clients and nodes. Default: that in `peers`, else `http.bind`.")
         Optional<Address> advertise,
 
-        @ConfigKey(key = "tls", doc = "[HTTPS](../production/tls.md#http-port), on all nodes or on none.")
+        @ConfigKey(key = "tls", doc = "[HTTPS](../production/security.md#http-port), on all nodes or on none.")
         Optional<TlsSettings> tls,
 
         @ConfigKey(
@@ -33,7 +33,7 @@ public record HttpSettings(
         @ConfigKey(
                 key = "cors_origins",
                 doc = "Origins whose web pages may send requests, with a key or a"
-                        + " [token](api-streams.md#tokens-for-browsers); `*` for all.",
+                        + " [token](../consume/replay.md#tokens-for-browsers); `*` for all.",
                 pattern = "\\*|https?://[a-z0-9.:\\[\\]-]+",
                 patternInWords = "an origin such as https://app.example, in lower case and without a path, or *")
         List<String> corsOrigins,
@@ -48,7 +48,7 @@ public record HttpSettings(
         @ConfigKey(
                 key = "client_url",
                 doc =
-                        "The cluster's [one address for clients](../production/one-address.md), which is that of a load balancer."
+                        "The cluster's [one address for clients](../production/proxy.md#one-address-for-clients), which is that of a load balancer."
                                 + " The same on all nodes.",
                 pattern = HttpSettings.CLIENT_URL,
                 patternInWords = HttpSettings.CLIENT_URL_IN_WORDS)

@@ -6,5 +6,8 @@ package dev.penstock.base.config;
  * @param isPublic true if no key is needed
  */
 public record MetricsSettings(
-        @ConfigKey(key = "public", doc = "Without a key; otherwise it needs the scope `monitor`.", fallback = "false")
+        @ConfigKey(
+                key = "public",
+                doc = "Needs no API key. Otherwise it needs the scope `monitor`.",
+                fallback = "false")
         boolean isPublic) {}

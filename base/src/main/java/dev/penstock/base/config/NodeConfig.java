@@ -49,7 +49,7 @@ public record NodeConfig(
         @ConfigKey(key = "sqs", doc = "Names of queues in SQS. The same on all nodes.")
         SqsSettings sqs,
 
-        @ConfigKey(key = "webhooks", doc = "How [webhooks](../recipes/webhooks.md) are sent. The same on all nodes.")
+        @ConfigKey(key = "webhooks", doc = "How [webhooks](../deliver/webhooks.md) are sent. The same on all nodes.")
         WebhookSettings webhooks,
 
         @ConfigKey(key = "storage", doc = "Memory and disk.")
@@ -62,7 +62,8 @@ public record NodeConfig(
 
         @ConfigKey(
                 key = "aws",
-                doc = "The node's [credentials for AWS](../production/aws.md); without it the node looks for none.")
+                doc =
+                        "The node's [credentials for AWS](../production/security.md#credentials-for-aws); without it the node looks for none.")
         Optional<AwsSettings> aws,
 
         @ConfigKey(key = "timeouts", doc = "How long a node waits.")

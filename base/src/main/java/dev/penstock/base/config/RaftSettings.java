@@ -18,7 +18,7 @@ public record RaftSettings(
         @ConfigKey(key = "advertise", doc = "Address for the other nodes. Default: that in `peers`, else `raft.bind`.")
         Optional<Address> advertise,
 
-        @ConfigKey(key = "tls", doc = "[Mutual TLS](../production/tls.md#raft-port) between the nodes.")
+        @ConfigKey(key = "tls", doc = "[Mutual TLS](../production/security.md#raft-port) between the nodes.")
         Optional<RaftTlsSettings> tls,
 
         @ConfigKey(

@@ -27,6 +27,6 @@ public record RaftTlsSettings(
         @ConfigKey(
                 key = "mode",
                 doc = "`allow` and `prefer` are steps to [add"
-                        + " certificates](../production/tls.md#add-certificates-to-a-running-cluster).",
+                        + " certificates](../production/security.md#add-certificates-to-a-running-cluster).",
                 fallback = "require")
         TlsMode mode) {}

@@ -34,7 +34,7 @@ public record SourceSettings(
         @ConfigKey(
                 key = "slot",
                 doc =
-                        "Replication slot, created or [adopted](postgres.md#adopt-a-slot) at the first start. Each cluster needs"
+                        "Replication slot, created or [adopted](../get-started/postgres.md#adopt-a-slot) at the first start. Each cluster needs"
                                 + " its own.",
                 fallback = SourceSettings.DEFAULT_SLOT,
                 pattern = SourceSettings.SLOT,

@@ -19,7 +19,7 @@ public record WebhookSettings(
         @ConfigKey(
                 key = "proxy",
                 doc =
-                        "[Proxy](webhooks.md#proxy) for the webhooks that name none, such as `http://proxy:3128`. The URL may"
+                        "[Proxy](../deliver/webhooks.md#proxy) for the webhooks that name none, such as `http://proxy:3128`. The URL may"
                                 + " have a user and a password.",
                 inlineSecret = true)
         Optional<Secret> proxy,

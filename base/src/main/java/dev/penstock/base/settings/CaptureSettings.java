@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The settings of a source, whether it is added or stands in the configuration. A new one is a constant in {@link #ALL}: CONTRIBUTING.md
+ * The settings of a source, whether it is added or stands in the configuration. A new one is a constant in {@link #ALL}: docs/internals/extending.md
  * has the recipe. Stateless.
  */
 public final class CaptureSettings {

@@ -20,8 +20,8 @@ final class ConfigReference {
             One YAML file configures one node: `penstock start --config penstock.yaml`.
             `penstock init --nodes a.example,b.example,c.example` writes one for each node of a cluster.
 
-            - An unknown key is an error. All errors are reported at once, with file, line and key.
-              Exit code 2: the file is wrong. Exit code 1: the node could not start or had to stop.
+            - An unknown setting is an error. All errors are reported at once, with their file and line.
+              The exit code is 2 if the file is wrong, and 1 if the node could not start or had to stop.
             - Changes take effect at a restart, unless the table says otherwise.
             - **Durations** are `250ms`, `30s`, `5m`, `2h`, `7d` or ISO 8601 (`PT1H`); **sizes** are `512`, `256KiB`, `2GiB`
               or, in powers of ten, `10MB`.
@@ -92,7 +92,7 @@ final class ConfigReference {
     }
 
     private void heads() {
-        page.append("\n| Key | Default, values | Meaning |\n| --- | --- | --- |\n");
+        page.append("\n| Setting | Default, values | Meaning |\n| --- | --- | --- |\n");
     }
 
     private void rows(Class<? extends Record> type, String prefix) {

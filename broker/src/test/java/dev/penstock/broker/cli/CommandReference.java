@@ -16,17 +16,14 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes the reference of the command line from the definitions that also make {@code --help}. */
+/** Writes the site's page of commands from the definitions that also make {@code --help}. */
 final class CommandReference {
 
     private static final String HEAD = """
             # Commands
 
-            <!-- Generated from the commands of broker.cli and cluster-tests; tests compare. Rewrite it with:
-                 mvn -pl cluster-tests -am package -Dtest='*CommandReferenceTest' -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.docs.write=true -->
-
-            This page lists the commands with their options, as `--help` shows them. [Command line](cli.md) has what they have in
-            common, such as the exit codes. [`demo`](#demo) and [`bench`](#bench) are at the end.
+            This page lists the commands with their options, as `--help` shows them. [Command line](docs/reference/cli.md) has what they
+            have in common, such as the exit codes. [`demo`](#demo) and [`bench`](#bench) are at the end.
 
             Options that many commands have stand once, as [shared options](#shared-options). A command names the sets that it takes, unless
             the section above it names them for all of its commands. An option that ends in `-env` reads a secret from an environment variable

@@ -6,7 +6,6 @@ import dev.penstock.broker.cli.common.CliEnvironment;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +23,9 @@ import picocli.CommandLine.Model.OptionSpec;
 
 class CommandReferenceTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "reference", "commands.md");
+    /** deploy/site/build puts this file on the site. */
+    private static final Path PAGE = Path.of("target", "commands.md");
+
     private static final Pattern SECTION = Pattern.compile("(?ms)^#+ ([^\n]+)\n(.*?)(?=^#+ |\\z)");
     private static final Pattern LINK_TO_SET = Pattern.compile("]\\(#(options-[^)]+)\\)");
 
@@ -33,26 +34,15 @@ class CommandReferenceTest {
             PenstockCommand.commandLine(new CliEnvironment(Map.of(), Path.of("")), nowhere, nowhere);
 
     @Test
-    void shouldBeThePageInDocs() throws IOException {
-        // given
-        String page = Files.readString(PAGE);
-
+    void shouldWriteThePageOfTheSiteWithEachSharedOptionOnce() throws IOException {
         // when
-        // DemoCommandReferenceTest writes the end of the page, because those commands are another program.
-        String generated = CommandReference.markdown(program) + page.substring(page.indexOf("\n## demo\n"));
-        if (Boolean.getBoolean("penstock.docs.write")) {
-            Files.writeString(PAGE, generated);
-        }
+        Files.writeString(PAGE, CommandReference.markdown(program));
 
         // then
-        assertThat(generated)
+        assertThat(Files.readString(PAGE))
                 .contains("\n### groups create\n")
                 .containsOnlyOnce("- `--token-file FILE`: ")
                 .containsOnlyOnce("- `--max-deliveries N`: ");
-        assertThat(PAGE)
-                .as("docs/reference/commands.md is generated: see the comment at its top")
-                .usingCharset(StandardCharsets.UTF_8)
-                .hasContent(generated);
     }
 
     @Test

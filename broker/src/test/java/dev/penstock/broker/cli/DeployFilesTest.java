@@ -228,11 +228,7 @@ class DeployFilesTest {
 
     @Test
     void shouldShowCommandsThatTheProgramKnows() {
-        List<String> lines = Stream.of(
-                        ROOT.resolve("docs/production/install.md"),
-                        ROOT.resolve("docs/production/containers.md"),
-                        ROOT.resolve("docs/reference/install.md"),
-                        DEPLOY.resolve("compose.yaml"))
+        List<String> lines = Stream.of(ROOT.resolve("docs/production/install.md"), DEPLOY.resolve("compose.yaml"))
                 .flatMap(file -> linesOf(file).stream())
                 .toList();
         List<String> commands = lines.stream()

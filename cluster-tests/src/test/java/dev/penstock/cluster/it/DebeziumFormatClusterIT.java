@@ -131,7 +131,7 @@ class DebeziumFormatClusterIT {
 
         // then
         List<JsonNode> theirs = theirs();
-        String manual = Files.readString(Path.of("../docs/reference/formats.md"));
+        String manual = Files.readString(Path.of("../docs/consume/switching.md"));
         assertThat(ALWAYS_DIFFERENT).allMatch(field -> manual.contains("`" + field + "`"));
         assertExistingRow(theirs.get(0), ours.get(0), manual);
         for (int i = 1; i < CHANGES.size(); i++) {

@@ -38,9 +38,12 @@ final class ExampleVersions implements ArgumentsProvider {
     /** Returns absolute paths, today's first. */
     static List<Path> of(String example) throws IOException, InterruptedException {
         Path today = ReleasedFiles.CHECKOUT.resolve(example);
-        Path released = ReleasedFiles.root()
-                .map(root -> root.resolve(example))
+        // A release can have the pages of the clients in another folder.
+        List<String> names = List.of(example, example.replace("docs/consume/", "docs/recipes/"));
+        Path released = ReleasedFiles.root().stream()
+                .flatMap(root -> names.stream().map(root::resolve))
                 .filter(Files::exists)
+                .findFirst()
                 .orElse(today);
         return code(released).equals(code(today)) ? List.of(today) : List.of(today, released);
     }

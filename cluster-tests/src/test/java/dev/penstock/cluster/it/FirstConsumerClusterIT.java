@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class FirstConsumerClusterIT {
-    private static final Path PAGE = Path.of("../docs/get-started/consuming.md");
-    private static final Path SDK_PAGE = Path.of("../docs/recipes/aws-sdk.md");
+    private static final Path PAGE = Path.of("../docs/consume/groups.md");
+    private static final Path SDK_PAGE = Path.of("../docs/consume/sqs.md");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String GROUP = "my-service";
     private static final List<String> JAVA =
@@ -61,11 +61,18 @@ class FirstConsumerClusterIT {
                 .orElseThrow();
     }
 
-    /** Returns the code of these pages in one language, without the commands for TLS. */
+    /** Returns the blocks between this heading and the next one of its level. */
+    private static Stream<MatchResult> blocksOfSection(Path page, String heading) throws IOException {
+        String section =
+                Files.readString(page).split("\n## " + heading + "\n", -1)[1].split("\n## ", -1)[0];
+        return BLOCK.matcher(section).results();
+    }
+
+    /** Returns the code in one language with which these pages begin. */
     static String code(String language) throws IOException {
         return Stream.concat(
-                        blocks(PAGE),
-                        blocks(SDK_PAGE).filter(block -> !block.group(1).equals("sh")))
+                        blocksOfSection(PAGE, "Create a group and consume"),
+                        blocksOfSection(SDK_PAGE, "Consume with an AWS SDK"))
                 .filter(block -> block.group(1).equals(language))
                 .map(block -> block.group(2))
                 .reduce(String::concat)
@@ -96,12 +103,12 @@ class FirstConsumerClusterIT {
         consume(directory, "Consumer.java", code("java"), JAVA);
     }
 
-    @EachVersion("docs/recipes/java.md")
+    @EachVersion("docs/consume/java.md")
     void shouldConsumeWithTheJavaClient(Path page) throws Exception {
         consume(directory, "Shipping.java", javaClientProgram(page, "Shipping").replace("shipping", GROUP), JAVA);
     }
 
-    @EachVersion("docs/recipes/java.md")
+    @EachVersion("docs/consume/java.md")
     void shouldFollowWithTheJavaClient(Path page) throws Exception {
         environment.put("PENSTOCK_TOKEN", cluster.token());
         Files.writeString(directory.resolve("Follow.java"), javaClientProgram(page, "Follow"));

@@ -21,13 +21,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the pages for hosted databases, each against a server with TLS, SCRAM and the provider's roles, of which none is a superuser. */
+/** Follows the page for hosted databases, for each provider against a server with TLS, SCRAM and its roles, of which none is a superuser. */
 @Tag("slow")
 @Tag("nightly")
 @Tag("third-1")
 @Weight(Weight.Kind.PROCESSES)
 class ProviderPagesIT {
 
+    private static final Path PAGE = Path.of("../docs/get-started/hosted.md");
+    private static final String START = "Start a node and read the changes";
     private static final Pattern COMMANDS = Pattern.compile("(?s)```sh\n(.*?)```");
 
     /** The node ends with the shell, also after a failed step. */
@@ -42,7 +44,7 @@ class ProviderPagesIT {
                 " login password 'PASSWORD' createrole createdb bypassrls replication in role neon_superuser";
 
         String printed = follow(
-                "neon",
+                "Neon",
                 List.of(
                         "create role neon_superuser in role pg_read_all_data, pg_write_all_data",
                         "create role neondb_owner" + ofConsole,
@@ -56,7 +58,7 @@ class ProviderPagesIT {
     @Test
     void shouldLeadFromSupabaseToAConsumer() throws Exception {
         String printed = follow(
-                "supabase",
+                "Supabase",
                 List.of(
                         "create role supabase_admin",
                         "create role postgres login password 'PASSWORD' createrole createdb replication bypassrls",
@@ -69,7 +71,7 @@ class ProviderPagesIT {
     @Test
     void shouldLeadFromRdsToAConsumer() throws Exception {
         String printed = follow(
-                "rds",
+                "Amazon RDS",
                 List.of(
                         "create role rds_superuser",
                         "create role rds_replication admin rds_superuser",
@@ -82,12 +84,12 @@ class ProviderPagesIT {
     }
 
     /**
-     * Runs the blocks of a page and of the one that continues it, checks that both events arrive, and returns what was printed.
+     * Runs the blocks of a provider's section and of the one that continues it, checks that both events arrive, and returns what was printed.
      *
      * @param project the statements with which the provider creates a project
      * @param afterRole statements for what the provider's server does for the role that the page creates
      */
-    private String follow(String page, List<String> project, List<String> afterRole) throws Exception {
+    private String follow(String section, List<String> project, List<String> afterRole) throws Exception {
         assumeTrue(NpmProject.isInstalled("psql") && NpmProject.isInstalled("curl"), "not installed: psql and curl");
         try (TestPostgres postgres = TestPostgres.started();
                 Connection provider = postgres.connect();
@@ -103,14 +105,14 @@ class ProviderPagesIT {
             statement.execute("select pg_reload_conf()");
             Files.copy(postgres.certificate(), directory.resolve("supabase-ca.crt"));
             Files.copy(postgres.certificate(), directory.resolve("global-bundle.pem"));
-            List<String> blocks = blocks(page, postgres.port());
+            List<String> blocks = blocks(section, postgres.port());
             String variables = blocks.get(0);
 
             run(variables + blocks.get(1));
             for (String sql : afterRole) {
                 statement.execute(sql);
             }
-            String printed = run(CLEAN_UP + variables + String.join("", blocks("hosted", postgres.port())));
+            String printed = run(CLEAN_UP + variables + String.join("", blocks(START, postgres.port())));
 
             assertThat(printed)
                     .containsSubsequence(
@@ -122,10 +124,13 @@ class ProviderPagesIT {
         }
     }
 
-    /** Returns the commands of a page, with the addresses of this test. */
-    private static List<String> blocks(String page, int postgresPort) throws IOException {
+    /** Returns the commands of a section, with the addresses of this test. */
+    private static List<String> blocks(String heading, int postgresPort) throws IOException {
         String node = "localhost:" + FreePorts.row(2);
-        return COMMANDS.matcher(Files.readString(Path.of("../docs/get-started", page + ".md")))
+        String page = Files.readString(PAGE);
+        assertThat(page).contains("\n## " + heading + "\n");
+        String section = page.split("\n## " + heading + "\n", -1)[1].split("\n## ", -1)[0];
+        return COMMANDS.matcher(section)
                 .results()
                 .map(block -> block.group(1)
                         .replaceAll("@[\\w.:-]+/", "@localhost:" + postgresPort + "/")

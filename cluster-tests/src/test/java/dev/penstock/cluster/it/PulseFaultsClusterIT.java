@@ -69,7 +69,7 @@ class PulseFaultsClusterIT {
     @Test
     void shouldSurviveTheLossOfItsNodeDuringAHandlerWithTheLoopOfTheManual() throws Exception {
 
-        String manual = Path.of("../docs/recipes/pulse.md").toAbsolutePath().toString();
+        String manual = Path.of("../docs/consume/switching.md").toAbsolutePath().toString();
         try (Balancer balancer = Balancer.before(cluster.urls());
                 PulseReader reader =
                         new PulseReader(balancer.uri(), cluster.token(), cluster.sourceUrl(), "loop.mjs", manual)) {

@@ -23,7 +23,7 @@ class PythonClientClusterIT {
         Map<String, String> variables = Application.variables(cluster, "admin");
         variables.put(
                 "MANUAL_PAGES",
-                ExampleVersions.of("docs/recipes/python.md").stream()
+                ExampleVersions.of("docs/consume/python.md").stream()
                         .map(Path::toString)
                         .collect(Collectors.joining(File.pathSeparator)));
 

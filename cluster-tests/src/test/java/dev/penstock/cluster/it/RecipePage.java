@@ -9,18 +9,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Runs the recipes of {@code docs/recipes/recipes.md} on tables of their own, in the schema {@code recipes}, which stands for the
- * page's {@code public}.
+ * Runs the recipes of the manual on tables of their own, in the schema {@code recipes}, which stands for the manual's
+ * {@code public}.
  */
 final class RecipePage implements AutoCloseable {
 
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
+    private static final List<String> PAGES =
+            List.of("shape/filters.md", "shape/hidden-columns.md", "deliver/webhooks.md", "deliver/sink-examples.md");
     private static final String TABLES = "recipes.orders, recipes.users";
 
     private final TestPostgres postgres;
@@ -44,11 +48,14 @@ final class RecipePage implements AutoCloseable {
 
     /** Returns the code in this language under the heading. */
     static String code(String heading, String language) throws IOException {
-        String page = Files.readString(Path.of("../docs/recipes/recipes.md"));
-        assertThat(page).contains("\n## " + heading + "\n");
-        String section =
-                page.substring(page.indexOf("\n## " + heading + "\n") + 1).split("\n## ", 2)[0];
-        return BLOCK.matcher(section)
+        List<String> sections = new ArrayList<>();
+        for (String page : PAGES) {
+            String text = Files.readString(Path.of("../docs", page));
+            sections.addAll(List.of(text.split("\n##+ ")));
+        }
+        sections.removeIf(section -> !section.startsWith(heading + "\n"));
+        assertThat(sections).as(heading).hasSize(1);
+        return BLOCK.matcher(sections.getFirst())
                 .results()
                 .filter(block -> block.group(1).equals(language))
                 .map(block -> block.group(2).replace("public.", "recipes."))

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipes of {@code docs/recipes/recipes.md} that need no server of a sink. A local receiver stands for each service. */
+/** The recipes of the manual that need no server of a sink. A local receiver stands for each service. */
 @OnSharedCluster(SampleTables.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipes of {@code docs/recipes/recipes.md} that write to a sink's server. */
+/** The recipes of {@code docs/deliver/sink-examples.md} that write to a sink's server. */
 @Tag("sinks")
 @OnSharedCluster(SampleTables.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Builds and runs both applications of {@code docs/recipes/spring.md}, as they stand there, over TLS with the authority of {@code init}. */
+/** Builds and runs both applications of {@code docs/consume/spring.md}, as they stand there, over TLS with the authority of {@code init}. */
 @OnSharedCluster(value = SpringIT.Shop.class, perTest = true)
 @Tag("slow")
 class SpringIT {

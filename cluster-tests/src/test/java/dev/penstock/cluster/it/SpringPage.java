@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes Maven projects of the sections of {@code docs/recipes/spring.md}, with the client and the starter of this build. */
+/** Makes Maven projects of the sections of {@code docs/consume/spring.md}, with the client and the starter of this build. */
 final class SpringPage {
 
     /** A sentence that ends with the name of a file, and the block after it. */
@@ -130,7 +130,7 @@ final class SpringPage {
     }
 
     private static String text() throws IOException {
-        return Files.readString(Checkout.resolve("docs/recipes/spring.md"));
+        return Files.readString(Checkout.resolve("docs/consume/spring.md"));
     }
 
     private static String ofRootPom(String element) throws IOException {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsBalancerIT {
 
     private static final Path PROXY_PAGE = Path.of("../docs/production/proxy.md");
-    private static final Path SDK_PAGE = Path.of("../docs/recipes/aws-sdk.md");
+    private static final Path SDK_PAGE = Path.of("../docs/consume/sqs.md");
 
     private static final String PROGRAM = """
             import software.amazon.awssdk.services.sqs.*;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnSharedCluster(SampleTables.class)
 @Tag("slow")
 class TypeScriptExamplesClusterIT {
-    private static final Path PAGE = Path.of("../docs/recipes/typescript.md");
+    private static final Path PAGE = Path.of("../docs/consume/typescript.md");
     private static final Pattern PROGRAM = Pattern.compile("(?s)```ts\n(.*?)```");
 
     private final TestPostgres postgres;
@@ -62,13 +62,12 @@ class TypeScriptExamplesClusterIT {
 
     @Test
     void shouldShowThePrograms() throws IOException {
-        List<String> shown = PROGRAM.matcher(
-                        Files.readString(PAGE) + Files.readString(Path.of("../docs/reference/typescript.md")))
+        List<String> shown = PROGRAM.matcher(Files.readString(PAGE))
                 .results()
                 .map((MatchResult block) -> block.group(1))
                 .toList();
 
-        assertThat(shown).containsExactly(source("follow"), source("consume"), source("queue"), source("tables"));
+        assertThat(shown).containsExactly(source("consume"), source("follow"), source("queue"), source("tables"));
     }
 
     private static String source(String program) throws IOException {

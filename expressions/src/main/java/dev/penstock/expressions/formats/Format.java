@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The ready-made forms of a message, which docs/recipes/formats.md describes. */
+/** The ready-made forms of a message, which docs/shape/transforms.md#formats describes. */
 public enum Format implements MessageShape {
     NATIVE,
     ROW,

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * The settings of groups, and so of webhooks. A new one is a {@link Setting#tagged} constant in {@link #FURTHER}:
- * CONTRIBUTING.md has the recipe. The tags 10 to 19 are reserved for the fields of sinks. Stateless.
+ * docs/internals/extending.md has the recipe. The tags 10 to 19 are reserved for the fields of sinks. Stateless.
  */
 public final class GroupSettings {
 

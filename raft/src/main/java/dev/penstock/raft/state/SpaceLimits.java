@@ -2,7 +2,7 @@ package dev.penstock.raft.state;
 
 /**
  * The limits of snapshots and Raft log on a disk with this much room. They shrink with the room, so that the log and old
- * snapshots are never what fills a disk: docs/reference/retention.md#how-space-is-freed.
+ * snapshots are never what fills a disk: docs/production/retention.md#how-space-is-freed.
  *
  * @param roomBytes free space above {@code storage.min_free}; 0 if there is none
  */

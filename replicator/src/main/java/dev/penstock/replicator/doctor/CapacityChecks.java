@@ -54,7 +54,7 @@ final class CapacityChecks {
                             + " cannot be asked by SQL)",
                     Fix.byHand(
                             "set it to what the disk can spare: WAL per hour times the hours that a stop may last"
-                                    + " (docs/reference/postgres.md#wal-that-a-slot-retains)",
+                                    + " (docs/get-started/postgres.md#wal-that-a-slot-retains)",
                             "ALTER SYSTEM SET max_slot_wal_keep_size = '50GB'",
                             Fix.RELOAD)));
         } else if (keep < MIN_KEEP_BYTES) {
@@ -64,7 +64,7 @@ final class CapacityChecks {
                     "a slot that is further behind is lost, and with it changes",
                     Fix.byHand(
                             "set it to WAL per hour times the hours that a stop may last"
-                                    + " (docs/reference/postgres.md#wal-that-a-slot-retains)",
+                                    + " (docs/get-started/postgres.md#wal-that-a-slot-retains)",
                             "ALTER SYSTEM SET max_slot_wal_keep_size = '10GB'",
                             Fix.RELOAD)));
         }

@@ -84,7 +84,7 @@ public enum Vendor {
 
     /** Page of the documentation about this provider. */
     public String page() {
-        return this == SELF_HOSTED ? "docs/get-started/postgres.md" : "docs/reference/postgres.md#providers";
+        return this == SELF_HOSTED ? "docs/get-started/postgres.md" : "docs/get-started/hosted.md";
     }
 
     /** Limitations of the provider, in a sentence each. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Steps of docs/reference/postgres.md#upgrade-to-another-major-version, from the oldest server to the newest; copies the rows as
+ * Steps of docs/get-started/postgres.md#upgrade-to-another-major-version, from the oldest server to the newest; copies the rows as
  * a dump would.
  */
 @Tag("slow")

@@ -275,7 +275,7 @@ final class StoredBackupCommands {
                 The cluster is paused: it connects to no source, webhook, sink or target of
                 backups. If it is to replace the old cluster, stop that one and run:
                   penstock cluster resume
-                Sinks and saved offsets may be ahead of the backup: see docs/production/restore.md.""";
+                Sinks and saved offsets may be ahead of the backup: see docs/production/backup.md#after-a-restore.""";
 
         @Option(names = "--paused", hidden = true, description = "Has no effect, because every restore is paused.")
         @SuppressWarnings("UnusedVariable") // Scripts give it.

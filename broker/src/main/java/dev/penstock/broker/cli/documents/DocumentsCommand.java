@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "Joins rows with their parents and children.",
             "The documents are the rows of the table documents.NAME, and are sent again whenever one of their rows changes. Only a reader that names this table gets them."
         },
-        footer = {"", "See docs/recipes/documents.md."},
+        footer = {"", "See docs/shape/documents.md."},
         subcommands = {
             DocumentsCommand.Add.class,
             DocumentsCommand.Preview.class,

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Sends a row when its time has come.",
             "A change of the row moves or cancels its timer. The firings are inserts into the table timers.NAME, and only a reader that names this table gets them."
         },
-        footer = {"", "See docs/recipes/timers.md."},
+        footer = {"", "See docs/shape/timers.md."},
         subcommands = {
             TimersCommand.Add.class,
             TimersCommand.Check.class,

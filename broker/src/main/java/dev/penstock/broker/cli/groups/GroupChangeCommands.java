@@ -82,7 +82,7 @@ final class GroupChangeCommands {
             name = "update",
             description =
                     "Changes the given settings of a group. A new filter applies to events that the group has not read yet."
-                            + " --transform replaces the transform, and options such as --exclude add to it.",
+                            + " --transform changes the parts that it names, and options such as --exclude add to the transform.",
             footer = {"", "Example: penstock groups update workers --visibility-timeout 1m"})
     static final class Update extends ClientCommand.OfGroup implements Runnable {
 

@@ -25,7 +25,7 @@ public final class ClientEnvironment {
     /** What it costs that a cluster has no address for clients. */
     public static final String ONE_NODE =
             "an AWS SDK takes one address, so its consumer fails with the node in AWS_ENDPOINT_URL_SQS, unless"
-                    + " that is a load balancer. Put one in front of the nodes, and name it in http.client_url: docs/production/one-address.md";
+                    + " that is a load balancer. Put one in front of the nodes, and name it in http.client_url: docs/production/proxy.md#one-address-for-clients";
 
     @Option(
             names = "--env-file",

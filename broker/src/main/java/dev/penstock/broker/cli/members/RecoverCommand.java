@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example: penstock cluster recover --config n1.yaml --yes",
-            "See docs/production/recovery.md for how to choose the node, and what to do afterwards."
+            "See docs/production/members.md#recover-from-the-loss-of-a-majority for how to choose the node, and what to do afterwards."
         })
 final class RecoverCommand implements Runnable {
 

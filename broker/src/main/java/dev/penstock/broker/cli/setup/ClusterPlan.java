@@ -285,9 +285,10 @@ public record ClusterPlan(
                     + " is not enough, because clients such as Spring's use only the first one.");
         }
         if (hasHttps()) {
-            steps.add("The nodes use TLS. Clients and browsers must trust "
-                    + shown(directory.resolve(CertificateFiles.AUTHORITY)) + ", which " + CLIENT_FILE
-                    + " names: docs/production/tls.md, and for the AWS SDK for Java docs/recipes/aws-sdk.md");
+            steps.add(
+                    "The nodes use TLS. Clients and browsers must trust "
+                            + shown(directory.resolve(CertificateFiles.AUTHORITY)) + ", which " + CLIENT_FILE
+                            + " names: docs/production/security.md#http-port, and for the AWS SDK for Java docs/consume/sqs.md");
         }
         if (clientUrl.isEmpty() && http.size() > 1) {
             steps.add("warning: there is no --client-url, and " + ClientEnvironment.ONE_NODE);

@@ -27,7 +27,7 @@ public final class FiltersCommand extends ParentCommand {
                 paramLabel = "EXPRESSION",
                 arity = "0..1",
                 description =
-                        "Filter expression (docs/recipes/filters.md). Without it only tables and actions are filtered.")
+                        "Filter expression (docs/shape/filters.md). Without it only tables and actions are filtered.")
         private @Nullable String where;
 
         @Option(

@@ -136,7 +136,7 @@ public class TransformOptions {
                 names = "--transform",
                 paramLabel = "JSON",
                 converter = AsJson.class,
-                description = "Transform as in the HTTP API (docs/recipes/transforms.md). The other options add to it.")
+                description = "Transform as in the HTTP API (docs/shape/transforms.md). The other options add to it.")
         private @Nullable Object json;
 
         /** @param otherwise applies if {@code --transform} is not given */

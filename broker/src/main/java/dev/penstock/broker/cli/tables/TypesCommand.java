@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Example: penstock types --typescript > tables.ts",
             "Example: penstock types --java --package com.example.shop > Tables.java",
             "Exit codes: 0 ok, 2 usage, 3 there is no such publication, 6 the database cannot be read.",
-            "See docs/recipes/typescript.md and docs/recipes/java-rows.md."
+            "See docs/consume/typescript.md and docs/consume/java.md#typed-rows."
         })
 public final class TypesCommand extends ClientCommand implements Runnable {
 

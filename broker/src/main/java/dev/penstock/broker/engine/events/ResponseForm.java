@@ -1,6 +1,6 @@
 package dev.penstock.broker.engine.events;
 
-/** The forms of docs/reference/api-groups.md#the-compact-form. */
+/** The forms of docs/internals/compact-form.md. */
 public enum ResponseForm {
     PLAIN,
     /** Has the receipts of runs, and shortens the rows of one transaction. */

@@ -25,9 +25,6 @@ final class ManualPages {
     private static final Pattern ENTRY =
             Pattern.compile("(?m)^## (?<heading>.+)|\\[(?<title>[^]]+)]\\((?<page>[a-z-]+/[a-z-]+)\\.md\\)");
 
-    /** The text of the link to the details of a guide. The sidebar shows it only while that guide or the details are open. */
-    private static final String DETAILS = "in detail";
-
     private static final String PAGE = """
             <!doctype html>
             <html lang="en">
@@ -54,7 +51,7 @@ final class ManualPages {
 
     private ManualPages() {}
 
-    /** Waits for the disk. The path is relative to the console, such as {@code manual/recipes/filters.html}. */
+    /** Waits for the disk. The path is relative to the console, such as {@code manual/shape/filters.html}. */
     static Optional<ConsoleFile> read(String path) {
         if (!PATH.matcher(path).matches()) {
             return Optional.empty();
@@ -91,9 +88,8 @@ final class ManualPages {
             } else if (listed.add(entry.group("page"))) {
                 String page = "manual/" + entry.group("page") + ".html";
                 String current = page.equals(path) ? " aria-current=\"page\"" : "";
-                String kind = entry.group("title").equals(DETAILS) ? " class=\"details\"" : "";
-                html.append("<a href=\"" + toConsole + page + "\"" + kind + current + ">"
-                        + escaped(entry.group("title")) + "</a>\n");
+                html.append("<a href=\"" + toConsole + page + "\"" + current + ">" + escaped(entry.group("title"))
+                        + "</a>\n");
             }
         }
         return html.toString();

@@ -7,7 +7,7 @@ import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.storage.model.DocumentDefinition;
 import java.util.List;
 
-/** The settings of documents. A new one is a {@link Setting#tagged} constant in {@link #ALL}: CONTRIBUTING.md has the recipe. Stateless. */
+/** The settings of documents. A new one is a {@link Setting#tagged} constant in {@link #ALL}: docs/internals/extending.md has the recipe. Stateless. */
 public final class DocumentSettings {
     /** The most that a table of Postgres can have. */
     private static final int MAX_COLUMNS = 1_600;

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The settings of a timer. A new one is a {@link Setting#tagged} constant in {@link #ALL}: CONTRIBUTING.md has the recipe. Stateless. */
+/** The settings of a timer. A new one is a {@link Setting#tagged} constant in {@link #ALL}: docs/internals/extending.md has the recipe. Stateless. */
 public final class TimerSettings {
     private static final String DEFAULT_ZONE = "UTC";
     private static final String NEW_LIMIT = OverdueRows.ALARMING_DAYS + "d";

@@ -129,7 +129,7 @@ public final class NodeRules {
         String authority = certificate.end.authority();
         String renewal = authority.isEmpty()
                 ? " `penstock certificates --nodes " + id + "` issues a certificate from the cluster's authority."
-                : " Renew that authority first, because a new certificate from it would end with it (docs/production/tls.md).";
+                : " Renew that authority first, because a new certificate from it would end with it (docs/production/security.md#replace-the-authority).";
         return new Finding(
                 expired ? AlertCode.CERTIFICATE_EXPIRED : AlertCode.CERTIFICATE_EXPIRING,
                 Subject.node(id),

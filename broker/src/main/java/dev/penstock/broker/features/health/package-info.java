@@ -7,7 +7,7 @@
  * one that reaches the leader only through another node. A node without such a list shows its own.
  *
  * <p>Whatever can wait for the disk is read through {@code BoundedRead}, which returns the last value after half a
- * second. So a node whose disk has stalled still reports, and says so. CONTRIBUTING.md has the recipe for a new alert.
+ * second. So a node whose disk has stalled still reports, and says so. docs/internals/extending.md has the recipe for a new alert.
  */
 @NullMarked
 package dev.penstock.broker.features.health;

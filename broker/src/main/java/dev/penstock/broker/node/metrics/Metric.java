@@ -54,7 +54,7 @@ enum Metric {
     FEATURE_LEVEL(
             "penstock_feature_level",
             Type.GAUGE,
-            "Feature level that all members know. It rises when an upgrade is finished."),
+            "Feature level that all members know. It rises when an upgrade is finalized."),
     FEATURE_LEVEL_KNOWN("penstock_feature_level_known", Type.GAUGE, "Feature level of this node's version."),
     MEMBER_BEHIND(
             "penstock_member_behind",
@@ -140,7 +140,7 @@ enum Metric {
     TIMER_HELD(
             "penstock_timer_held_rows",
             Type.GAUGE,
-            "Rows that this timer holds back because they arrived too overdue.",
+            "Rows of this timer that wait because they arrived too overdue.",
             "timer"),
     STREAM_EVENTS("penstock_stream_events", Type.GAUGE, "Stored events.", "stream"),
     STREAM_BYTES(

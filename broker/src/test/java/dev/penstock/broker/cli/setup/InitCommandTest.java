@@ -314,7 +314,7 @@ class InitCommandTest {
                         "PENSTOCK_URL=https://a.example:7800,",
                         "PENSTOCK_CA_FILE=");
         assertThat(named.err())
-                .contains("Put a load balancer at https://penstock.example:7800", "aws-sdk.md")
+                .contains("Put a load balancer at https://penstock.example:7800", "consume/sqs.md")
                 .doesNotContain("warning");
         assertThat(unnamed.err()).contains("an AWS SDK takes one address");
     }

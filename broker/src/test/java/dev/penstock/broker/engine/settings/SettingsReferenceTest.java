@@ -15,7 +15,6 @@ import dev.penstock.storage.model.Feature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +27,9 @@ class SettingsReferenceTest {
 
     private static final Path PAGE = Path.of("..", "docs", "reference", "settings.md");
 
+    /** deploy/site/build appends this file to the page. */
+    private static final Path OF_SINKS = Path.of("target", "sink-settings.md");
+
     private static final List<String> HEAD =
             List.of("| Member | Option | Default | Meaning |", "| --- | --- | --- | --- |");
 
@@ -37,11 +39,10 @@ class SettingsReferenceTest {
 
     @Test
     void shouldBeInTheManual() throws IOException {
-        List<List<String>> sinkParts = sinkParts();
-        for (Path file : files()) {
+        for (Path file : List.of(PAGE, Path.of("../docs/internals/stored-format.md"))) {
             String generated = PART.matcher(Files.readString(file))
                     .replaceAll(part -> Matcher.quoteReplacement(part.group(1)
-                            + lines(part.group(3), sinkParts)
+                            + lines(part.group(3))
                                     .map(line -> part.group(2) + line + "\n")
                                     .collect(Collectors.joining())
                             + part.group(4)));
@@ -54,6 +55,27 @@ class SettingsReferenceTest {
                     .as("%s is up to date; -Dpenstock.docs.write=true rewrites it", file)
                     .isTrue();
         }
+    }
+
+    @Test
+    void shouldWriteATableForEachTypeOfSinkOnTheSite() throws IOException {
+        // The page itself has the table of webhooks.
+        List<SinkType> types = SinkTypes.ALL.stream()
+                .filter(type -> !type.name().equals("webhook"))
+                .toList();
+
+        Files.write(
+                OF_SINKS,
+                types.stream()
+                        .flatMap(type ->
+                                Stream.concat(Stream.of("", "### " + type.name(), ""), table(type.allSettings())))
+                        .toList());
+
+        assertThat(Files.readString(OF_SINKS)).contains("\n### kafka\n", "| `brokers` | `--brokers HOST:PORT` |");
+        assertThat(Files.readAllLines(PAGE))
+                .filteredOn(line -> line.startsWith("## "))
+                .as("the tables continue the last section of the page")
+                .endsWith("## Sinks");
     }
 
     @Test
@@ -78,60 +100,9 @@ class SettingsReferenceTest {
         assertThat(GroupSettings.FURTHER).allMatch(setting -> setting.isTagged() && setting.level() >= 5);
     }
 
-    private static List<Path> files() throws IOException {
-        List<Path> files = new ArrayList<>(List.of(PAGE, Path.of("../docs/internals/stored-format.md")));
-        try (Stream<Path> pages = Files.list(Path.of("../docs/reference"))) {
-            pages.filter(page -> page.getFileName().toString().startsWith("sink"))
-                    .forEach(files::add);
-        }
-        return files;
-    }
-
-    /** Returns the types of sinks that each part names, as {@code sink sqs sns} does. */
-    private static List<List<String>> sinkParts() throws IOException {
-        List<List<String>> parts = new ArrayList<>();
-        for (Path file : files()) {
-            PART.matcher(Files.readString(file))
-                    .results()
-                    .map(part -> typesOf(part.group(3)))
-                    .filter(types -> !types.isEmpty())
-                    .forEach(parts::add);
-        }
-        return parts;
-    }
-
-    private static List<String> typesOf(String part) {
-        return part.startsWith("sink ")
-                ? List.of(part.substring("sink ".length()).split(" "))
-                : List.of();
-    }
-
-    /** Returns the settings that all these types have, without those that a part for them and further types shows. */
-    private static Stream<String> sinkTable(List<String> types, List<List<String>> sinkParts) {
-        List<String> rows = commonRows(types);
-        sinkParts.stream()
-                .filter(part -> part.size() > types.size() && part.containsAll(types))
-                .forEach(part -> rows.removeAll(commonRows(part)));
-        return Stream.concat(HEAD.stream(), rows.stream());
-    }
-
-    private static List<String> commonRows(List<String> types) {
-        List<SinkType> named = SinkTypes.ALL.stream()
-                .filter(type -> types.contains(type.name()))
-                .toList();
-        assertThat(named).hasSameSizeAs(types);
-        List<String> rows = new ArrayList<>(rows(named.get(0).settings()));
-        named.forEach(type -> rows.retainAll(rows(type.settings())));
-        return rows;
-    }
-
-    private static Stream<String> lines(String part, List<List<String>> sinkParts) {
-        if (!typesOf(part).isEmpty()) {
-            return sinkTable(typesOf(part), sinkParts);
-        }
+    private static Stream<String> lines(String part) {
         return switch (part) {
             case "webhooks" -> table(EndpointSettings.ALL);
-            case "sinks" -> table(SinkSettings.SHARED);
             case "groups" -> table(GroupSettings.ALL);
             case "sources" -> table(CaptureSettings.ALL);
             case "timers" -> table(TimerSettings.ALL);

@@ -52,7 +52,7 @@ class ContextDestinationsIT {
     }
 
     private static List<String> inRecipes(String pattern) throws IOException {
-        String page = Files.readString(Path.of("../docs/recipes/context.md"));
+        String page = Files.readString(Path.of("../docs/consume/events.md"));
         return Pattern.compile(pattern, Pattern.DOTALL)
                 .matcher(page)
                 .results()

@@ -9,10 +9,10 @@ final class MetricsReference {
             <!-- Generated from broker.metrics.Metric; a test compares. Rewrite it with:
                  mvn -pl broker -am package -Dtest=MetricsReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.docs.write=true -->
 
-            `GET /metrics` on every node has them in Prometheus' text format, for a key with the scope `monitor`, or for anybody
-            with `metrics.public: true`. [Monitoring](../production/monitoring.md) has alert rules and a dashboard for them.
+            `GET /metrics` on every node returns these metrics in Prometheus' text format. It needs an API key with the scope
+            `monitor`, or `metrics.public: true`. [Monitoring](../production/monitoring.md) has alert rules and a dashboard for them.
 
-            Names in `_total` are counters, histograms have `_count`, `_sum`, `_bucket` and `_max`, and all others are gauges. Only
+            Names that end in `_total` are counters, histograms have `_count`, `_sum`, `_bucket` and `_max`, and all others are gauges. Only
             the leader has metrics of groups, sending, webhooks and members behind, so take the sum or the maximum over the nodes,
             and never the average.
 

@@ -118,7 +118,9 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
     public List<Route> routes() {
         return List.of(
                 API.post(ALL, Access.admin())
-                        .named("replayRange", "Give a group or a webhook a range of events again. It does not move.")
+                        .named("replayRange", """
+                                Give a group or a webhook a range of events again. It does not move. A repeated \
+                                request returns the replay while it runs, and begins another one after its end.""")
                         .parameters(GroupPath.class)
                         .body(NewReplay.class)
                         .returns(202, Replay.class, "The replay has begun, or the same one is running.")

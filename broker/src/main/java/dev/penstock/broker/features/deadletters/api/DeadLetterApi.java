@@ -193,7 +193,10 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
                         .handle(call -> drop(call.parameters()))
                         .onLeader(Repeat.SAFE),
                 API.post("/v1/groups/{group}/redrive", Access.admin())
-                        .named("redriveDeadLetters", "Deliver dead letters again, a limited number in each request.")
+                        .named("redriveDeadLetters", """
+                                Deliver dead letters again, a limited number in each request. An event on which \
+                                `filter` fails stays a dead letter. A repeated request skips the messages that were \
+                                redriven already.""")
                         .parameters(GroupPath.class)
                         .body(RedriveDeadLettersRequest.class)
                         .returns(200, Redriven.class, "How many were redriven, and where to continue.")

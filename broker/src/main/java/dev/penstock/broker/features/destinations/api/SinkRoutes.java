@@ -89,9 +89,10 @@ public final class SinkRoutes {
                         .handle(call -> api.readers().read(() -> list(call.parameters())))
                         .onLeader(Repeat.SAFE),
                 API.post("/v1/sinks", Access.admin())
-                        .named(
-                                "createSink",
-                                "Create a sink. A destination that would silently lose or change events is refused, but one that is away is not.")
+                        .named("createSink", """
+                                Create a sink. A destination that would silently lose or change events is refused, \
+                                but one that is away is not. A repeated request gets 200. It gets `GROUP_EXISTS` if \
+                                the settings differ, and always for a webhook.""")
                         .body(SinkBodies.NewSink.class)
                         .returns(
                                 201, at.type(), "The new sink. Only this response has the signing secret of a webhook.")
@@ -152,11 +153,9 @@ public final class SinkRoutes {
     }
 
     private Route skipping() {
-        return at.route(
-                        "POST",
-                        "/skip",
-                        "skip%sEvent",
-                        "Leave out the event at which a %s is held. The destination then lacks it.")
+        return at.route("POST", "/skip", "skip%sEvent", """
+                        Leave out the event at which a %s has stopped. The destination then lacks it. A repeated \
+                        request with an `offset` gets `GROUP_CHANGED`. Without one, it may skip the next refused event.""")
                 .body(SkipRequest.class)
                 .returns(200, Skipped.class, "The event that is left out.")
                 .fails(ErrorCode.GROUP_CHANGED)

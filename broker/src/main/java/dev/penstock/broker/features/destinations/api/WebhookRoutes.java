@@ -105,7 +105,9 @@ public final class WebhookRoutes {
                         .onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would not return the secret that is used.
                 API.post("/v1/webhooks", Access.admin())
-                        .named("createWebhook", "Create a webhook. Only this response has the signing secret.")
+                        .named("createWebhook", """
+                                Create a webhook. Only this response has the signing secret. A repeated request gets \
+                                `GROUP_EXISTS`, so rotate the secret if the response was lost.""")
                         .body(SinkBodies.NewWebhook.class)
                         .returns(201, at.type(), WITH_SECRET)
                         .fails(
@@ -147,11 +149,10 @@ public final class WebhookRoutes {
                         .returns(200, WebhookAttempts.class, "Up to 200 requests, newest first.")
                         .handle(call -> api.readers().read(() -> attempts(call)))
                         .onLeader(Repeat.SAFE),
-                at.route(
-                                "POST",
-                                "/rotate-secret",
-                                "rotate%sSecret",
-                                "Create a new signing secret. The old one signs too for a while.")
+                at.route("POST", "/rotate-secret", "rotate%sSecret", """
+                                Create a new signing secret. The old one signs too for a while. During that time, \
+                                another rotation gets `GROUP_CHANGED`. An overlap of 0 is never refused, and ends \
+                                all earlier secrets.""")
                         .body(RotateSecretRequest.class)
                         .returns(200, at.type(), WITH_SECRET)
                         .fails(GROUP_CHANGED, MASTER_KEY)

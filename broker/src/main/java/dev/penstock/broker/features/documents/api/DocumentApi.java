@@ -147,7 +147,10 @@ public record DocumentApi(DocumentService documents, DefaultStream defaultStream
     private Stream<Route> changes() {
         return Stream.of(
                 API.post("/v1/documents", Access.admin())
-                        .named("createDocuments", "Define documents, and begin to build the existing ones.")
+                        .named("createDocuments", """
+                                Define documents, and begin to build the existing ones. A repeated request gets 200, \
+                                or `DOCUMENTS_CONFLICT` for another definition. A tree that cannot be resolved gets \
+                                `INVALID_REQUEST`, and a check that fails gets `SOURCE_CONFLICT` with its SQL.""")
                         .body(NewDocuments.class)
                         .returns(201, DescribedDocuments.class, "The new definition.")
                         .returns(200, DescribedDocuments.class, "The same definition exists already.")

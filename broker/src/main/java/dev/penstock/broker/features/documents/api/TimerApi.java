@@ -132,7 +132,9 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
     private Stream<Route> ofDatabase() {
         return Stream.of(
                 API.post("/v1/timers", Access.admin())
-                        .named("createTimer", "Add a timer, and wait up to 20 seconds until it has started.")
+                        .named("createTimer", """
+                                Add a timer, and wait up to 20 seconds until it has started. A repeated request gets \
+                                200, or `DOCUMENTS_CONFLICT` for another definition.""")
                         .body(NewTimer.class)
                         .returns(201, DescribedTimer.class, "The new timer.")
                         .returns(200, DescribedTimer.class, "The same timer exists already.")

@@ -110,7 +110,10 @@ record CreationApi(
         return List.of(
                 GroupApi.API
                         .post("/v1/groups", Access.admin())
-                        .named("createGroup", "Create a group. Repeating the request is no error.")
+                        .named("createGroup", """
+                                Create a group. Repeating the request is no error. It then gets 200 and starts the \
+                                missing backfills, or `GROUP_EXISTS` if the settings differ. A group that exists \
+                                keeps its ordering if the request names none.""")
                         .body(NewGroup.class)
                         .returns(201, Group.class, "The group was created.")
                         .returns(200, Group.class, "The group exists already, with the same settings.")

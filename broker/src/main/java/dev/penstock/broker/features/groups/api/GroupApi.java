@@ -128,7 +128,11 @@ record GroupApi(
                                 readers.read(() -> describe(call.parameters().group())))
                         .onLeader(Repeat.SAFE),
                 API.patch(ONE, Access.admin())
-                        .named("updateGroup", "Change the given settings. A new filter or mode applies from `scan` on.")
+                        .named("updateGroup", """
+                                Change the given settings. A new filter or mode applies from `scan` on. `stream`, \
+                                `ordering` and `key_columns` cannot be changed. A `transform` keeps the parts that \
+                                the request does not name, and `{}` removes all. An empty `dead_letter_group` \
+                                removes it.""")
                         .parameters(GroupPath.class)
                         .body(Update.class)
                         .returns(200, Group.class, "The changed group.")
@@ -145,7 +149,9 @@ record GroupApi(
                         .handle(call ->
                                 groups.delete(call.parameters().group()).thenApply(Reply.noContent()::withLogIndex))
                         .onLeader(Repeat.NEVER),
-                pausing(true, action("pause").named("pauseGroup", "Pause a group. Its leases continue.")),
+                pausing(true, action("pause").named("pauseGroup", """
+                        Pause a group. Its leases continue. Consumers can still acknowledge, and a receive waits as \
+                        usual and returns no messages.""")),
                 pausing(false, action("resume").named("resumeGroup", "Resume a paused group.")));
     }
 

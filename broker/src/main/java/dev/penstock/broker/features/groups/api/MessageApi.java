@@ -155,33 +155,39 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                         (group, ack) -> groups.ack(group, ack.receipts())),
                 // The others can respond LEASE_LOST when they are repeated, so only a client may repeat them.
                 settling(
-                        post("nack").named("nackMessages", "Release messages that have failed, to be delivered again."),
+                        post("nack").named("nackMessages", """
+                                Release messages that have failed, to be delivered again. A repeated request starts \
+                                the delay again, or gets `LEASE_LOST` in an ordered group."""),
                         NackMessagesRequest.class,
                         Repeat.NEVER,
                         (group, nack) ->
                                 groups.nack(group, nack.receipts(), nack.delay().toMillis(), nack.error())),
                 settling(
-                        post("release")
-                                .named("releaseMessages", "Release unhandled messages. Their deliveries do not count."),
+                        post("release").named("releaseMessages", """
+                                        Release unhandled messages. Their deliveries do not count. A repeated \
+                                        request gets `LEASE_LOST`."""),
                         AckMessagesRequest.class,
                         Repeat.NEVER,
                         (group, release) -> groups.release(group, release.receipts())),
                 settling(
-                        post("reject").named("rejectMessages", "Make dead letters of messages that can never succeed."),
+                        post("reject").named("rejectMessages", """
+                                Make dead letters of messages that can never succeed. The group needs no \
+                                `max_deliveries` for that. A repeated request gets `ok`, or `SETTLED` once the dead \
+                                letter is stored."""),
                         RejectMessagesRequest.class,
                         Repeat.NEVER,
                         (group, reject) -> groups.reject(group, reject.receipts(), reject.error())),
                 settling(
-                        post("retry-later")
-                                .named(
-                                        "retryMessagesLater",
-                                        "Release messages that are to be delivered again after a delay. Their deliveries do not count."),
+                        post("retry-later").named("retryMessagesLater", """
+                                        Release messages that are to be delivered again after a delay. Their \
+                                        deliveries do not count. A repeated request gets `LEASE_LOST`."""),
                         RetryMessagesLaterRequest.class,
                         Repeat.NEVER,
                         (group, later) -> groups.retryLater(
                                 group, later.receipts(), later.delay().toMillis(), later.error())),
                 settling(
-                        post("extend").named("extendLeases", "Change the remaining time of leases."),
+                        post("extend").named("extendLeases", """
+                                Change the remaining time of leases. A repeated request starts that time again."""),
                         ExtendLeasesRequest.class,
                         Repeat.NEVER,
                         (group, extend) -> groups.extend(

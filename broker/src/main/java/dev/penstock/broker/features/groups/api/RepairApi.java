@@ -98,14 +98,21 @@ record RepairApi(GroupService groups, EventSearch search, ReaderPool readers, Re
     List<Route> routes() {
         return List.of(
                 action("seek")
-                        .named("seekGroup", "Move a group to another position. Earlier receipts become invalid.")
+                        .named("seekGroup", """
+                                Move a group to another position. Earlier receipts become invalid. Redriven messages \
+                                that are not acknowledged are dropped. A dry run estimates `matching` if counting \
+                                takes more than half a second, and a group with the mode `rows` may get fewer \
+                                events. A repeated request moves the group again.""")
                         .body(SeekGroupRequest.class)
                         .returns(200, Sought.class, "The old and the new position.")
                         .fails(OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, OFFSET_ABANDONED, SOURCE_UNAVAILABLE)
                         .handle(call -> seek(call.parameters().group(), call.body()))
                         .onLeader(Repeat.NEVER),
                 action("retry-now")
-                        .named("retryGroupNow", "End the delays of the messages that wait after a failed delivery.")
+                        .named("retryGroupNow", """
+                                End the delays of the messages that wait after a failed delivery. That includes the \
+                                delays of `retry-later`. A repeated request retries the messages that have failed \
+                                again.""")
                         .body(RetryNow.RetryRequest.class)
                         .returns(200, RetryNow.RetriedMessages.class, "The messages can be delivered.")
                         .fails(OFFSET_ABANDONED)
@@ -114,9 +121,9 @@ record RepairApi(GroupService groups, EventSearch search, ReaderPool readers, Re
                                 .thenApply(RetryNow::reply))
                         .onLeader(Repeat.NEVER),
                 action("discard")
-                        .named(
-                                "discardMessage",
-                                "Remove one message from a group, without a receipt. The event stays in the stream.")
+                        .named("discardMessage", """
+                                Remove one message from a group, without a receipt. The event stays in the stream. A \
+                                repeated request gets 404.""")
                         .body(DiscardMessageRequest.class)
                         .returns(200, Discarded.class, "Only a seek makes the group deliver the message again.")
                         .fails(NOT_FOUND, OFFSET_ABANDONED)

@@ -63,9 +63,10 @@ public record WaitApi(GroupWaits waits, HeldEvents holds) {
     public Route route() {
         return GroupApi.API
                 .post(GroupApi.ONE + "/wait", Access.group())
-                .named(
-                        "waitForGroup",
-                        "Wait until a group, a webhook or a sink has finished everything that was committed before this request.")
+                .named("waitForGroup", """
+                        Wait until a group, a webhook or a sink has finished everything that was committed before \
+                        this request. A repeated request also waits for the commits in between, unless it has a \
+                        `cursor`.""")
                 .parameters(GroupPath.class)
                 .body(WaitRequest.class)
                 .returns(200, Waited.class, "The group has finished.")

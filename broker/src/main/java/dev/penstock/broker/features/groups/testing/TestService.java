@@ -40,7 +40,7 @@ public final class TestService implements AutoCloseable {
     private static final String NO_COMMIT =
             "this test has committed no change that Penstock captures. Frameworks run a test in a transaction that"
                     + " they roll back, as Django's TestCase and Spring's @Transactional do: let it commit, in the database for which this node was started."
-                    + " If no commit is what you expect, see docs/get-started/testing.md#tests-must-commit";
+                    + " If no commit is what you expect, see docs/get-started/development.md#tests-must-commit";
 
     private final GroupService groups;
     private final GroupWaits waits;
@@ -163,7 +163,7 @@ public final class TestService implements AutoCloseable {
                             ErrorCode.WAIT_FAILED,
                             "the timer '" + timer.name()
                                     + "' holds back rows that are more overdue than its max_overdue: give them a more recent time."
-                                    + " If that is what you expect, see docs/get-started/testing.md#tests-must-commit");
+                                    + " If that is what you expect, see docs/get-started/development.md#tests-must-commit");
                 }
             }
         }

@@ -148,14 +148,19 @@ public final class KeyApi {
                         .onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would return a secret that is not valid any more.
                 API.post("/v1/keys", Access.admin())
-                        .named("createKey", "Create a key. Only this response has its secret.")
+                        .named("createKey", """
+                                Create a key. Only this response has its secret. A repeated request gets \
+                                `KEY_EXISTS`, or creates another key if it has no `id`.""")
                         .body(CreateKeyRequest.class)
                         .returns(201, IssuedKey.class, "The key with its secret.")
                         .fails(KEY_EXISTS, KEY_LIMIT, MASTER_KEY)
                         .handle(call -> create(call.body()))
                         .onLeaderThenHere(Repeat.NEVER),
                 API.post("/v1/keys/{key}/rotate", Access.admin())
-                        .named("rotateKey", "Create a new secret for a key. The old one stays valid for a while.")
+                        .named("rotateKey", """
+                                Create a new secret for a key. The old one stays valid for a while. During that \
+                                time, another rotation gets `KEY_CHANGED`. An overlap of 0 is never refused, and \
+                                ends all earlier secrets.""")
                         .parameters(KeyPath.class)
                         .body(RotateKeyRequest.class)
                         .returns(200, IssuedKey.class, "The key with its new secret.")
@@ -164,7 +169,9 @@ public final class KeyApi {
                                 rotate(call.parameters().key(), call.body().overlap()))
                         .onLeaderThenHere(Repeat.NEVER),
                 API.delete("/v1/keys/{key}", Access.admin())
-                        .named("revokeKey", "Revoke a key, or only its secret before the last rotation.")
+                        .named("revokeKey", """
+                                Revoke a key, or only its secret before the last rotation. Repeating the request is \
+                                no error.""")
                         .parameters(Revocation.class)
                         .returns(204, "The key or secret is revoked. Repeating the request is no error.")
                         .fails(UNKNOWN_KEY, KEY_CHANGED)

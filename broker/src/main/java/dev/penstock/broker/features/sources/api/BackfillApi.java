@@ -80,7 +80,10 @@ public final class BackfillApi {
     List<Route> routes() {
         Stream<Route> routes = Stream.of(
                 command("backfills")
-                        .named("startBackfill", "Copy a table's existing rows into the stream, between its changes.")
+                        .named("startBackfill", """
+                                Copy a table's existing rows into the stream, between its changes. A repeated \
+                                request gets 200 with the running backfill, whose rate it changes, or starts another \
+                                one if that has ended.""")
                         .body(StartBackfillRequest.class)
                         .returns(200, Backfill.class, "The same backfill already runs.")
                         .returns(201, Backfill.class, "The backfill is queued.")

@@ -162,7 +162,9 @@ final class DoctorApi {
     private Stream<Route> ofDatabases() {
         return Stream.of(
                 API.post("/v1/databases/check", Access.admin())
-                        .named("checkDatabase", "Run the doctor's checks on a database that is not added yet.")
+                        .named("checkDatabase", """
+                                Run the doctor's checks on a database that is not added yet. With `name`, the check \
+                                fails whenever `addSource` would refuse the same body.""")
                         .body(Database.class)
                         .returns(200, DoctorReport.class, "The findings. An unreachable database is one of them.")
                         .handle(call -> check(call.body().target()))

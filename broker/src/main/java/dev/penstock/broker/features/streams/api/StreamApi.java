@@ -99,7 +99,9 @@ public record StreamApi(
                         .handle(call -> readers.read(() -> list(call.exchange().identity()))),
                 describeOrFollow(),
                 API.patch("/v1/streams/{stream}", Access.admin())
-                        .named("updateStream", "Set the retention of a stream. It replaces all limits.")
+                        .named("updateStream", """
+                                Set the retention of a stream. It replaces all limits. With a `retention` of null, \
+                                the stream keeps all events.""")
                         .parameters(StreamPath.class)
                         .body(UpdateStreamRequest.class)
                         .returns(200, Stream.class, "The stream.")
@@ -109,7 +111,10 @@ public record StreamApi(
                         .onLeader(Repeat.SAFE),
                 // A repetition after it was applied would respond that the stream does not exist.
                 API.delete("/v1/streams/{stream}", Access.admin())
-                        .named("deleteStream", "Delete a stream with its events. It must have no source and no groups.")
+                        .named("deleteStream", """
+                                Delete a stream with its events. It must have no source and no groups. A new source \
+                                can then have its name. A repeated request continues the deletion, and gets 404 when \
+                                that is done.""")
                         .parameters(StreamPath.class)
                         .returns(204, "The stream was deleted.")
                         .fails(UNKNOWN_STREAM, SOURCE_CONFLICT)

@@ -114,9 +114,9 @@ record TrialApi(
                 StreamSelection.checkedBefore(handler, check, defaultStream, false, (body, transform) -> false);
         return List.of(
                 API.post("/v1/filters/test", access)
-                        .named(
-                                "testFilter",
-                                "Test a filter on the newest events. `transform` and `key_columns` only add warnings.")
+                        .named("testFilter", """
+                                Test a filter on the newest events. `transform` and `key_columns` only add warnings. \
+                                The leader runs the test if there is one.""")
                         .body(TestFilterRequest.class)
                         .returns(200, TestedFilter.class, "What the filter selects.")
                         .fails(UNKNOWN_STREAM)

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tries every ability of every kind of consumer. The node runs no sinks, so nothing is sent to their destinations. */
 class ConsumerKindsApiTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "reference", "api-groups.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "http-api.md");
 
     @TempDir
     Path archives;
