@@ -14,7 +14,7 @@ async function fail(demo, name, count, total) {
 const addRow = (demo, name) => sql(demo.postgres, `insert into orders (status, note) values ('${name}', 'late')`);
 
 /** The node carries out the next change at this path, but its answer is lost. @param {Tab} tab @param {string} path */
-const loseAnswer = (tab, path) => tab.route(`**/v1/${path}`, async (route) => {
+export const loseAnswer = (tab, path) => tab.route(`**/v1/${path}`, async (route) => {
     if (route.request().method() === 'GET' || route.request().postData()?.includes('dry_run')) {
         return route.continue();
     }

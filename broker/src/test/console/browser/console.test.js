@@ -11,6 +11,7 @@ import {consumers} from './consumers.js';
 import {documents} from './documents.js';
 import {events} from './events.js';
 import {forms} from './forms.js';
+import {interruptions} from './interruptions.js';
 import {api, demoInfo, DIRECTORY, PORT, startDemo, startNode, stopDemo} from './programs.js';
 import {refusals} from './refusals.js';
 import {results} from './results.js';
@@ -60,7 +61,7 @@ describe('the console', {concurrency: 2}, () => {
         inOneTab(async () => demo, {
             'with other keys': access, 'with groups': consumers, 'with programs to copy': snippets, 'with documents': documents,
             'with forms': forms, 'with changes beside a dialog': confirmed,
-            'with actions that would fail': refusals,
+            'with actions that would fail': refusals, 'with interruptions': interruptions,
             'without backups': noBackups, 'with events': events, 'with a cluster that changes': cluster,
         });
     });

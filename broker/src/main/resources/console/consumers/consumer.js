@@ -82,7 +82,7 @@ function body(route, group, destination) {
             can(group, 'replay') && Replays({group: group.name}),
             Charts({route, group}),
             h('div.columns', settingsCard(group, edit),
-                destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination))),
+                destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination, group.created_at))),
         ],
     ];
 }

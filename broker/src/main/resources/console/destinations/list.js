@@ -33,7 +33,7 @@ export const page = component(() => {
     const state = useQuery(!refused && queries.destinations(), {everyMillis: 5000});
     const {alerts} = useStore(watched);
     return [
-        PageHead({title: 'Destinations', help: 'sinks', actions: state.data?.sinks.length !== 0 && addButton(),
+        PageHead({title: 'Destinations', help: 'sinks', actions: Boolean(refused ?? state.data?.sinks.length) && addButton(),
             lead: 'These are the sinks and webhooks: the systems to which Penstock writes the changes by itself.'}),
         Alerts({about: ({subject_kind: kind}) => kind === 'sink' || kind === 'webhook'}),
         card({flush: true}, refused ? empty('lock', 'Your key cannot see destinations', refused) : loaded(state, ({sinks}) =>

@@ -7,6 +7,7 @@ import {useRisks} from '../consumers/risks.js';
 import {endpointFieldsOf, endpointOf, headerRefusal, settingsOf} from '../logic/endpoint.js';
 import {counted, duration, sentence, shortened} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
+import {millisOf} from '../logic/retention.js';
 import {actionForm, dialogButton} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
@@ -79,20 +80,31 @@ export const signingSecret = (secret) => [
     Code({label: 'Signing secret', text: secret}),
 ];
 
-/** @type {Component<{name: string}>} */
-const Rotate = component(({name}) => {
+/** When the overlaps end that this tab has started. The API does not show an overlap, so only the node refuses during others. */
+const overlapEnds = /** @type {Map<string, number>} */ (new Map());
+
+/** @type {Component<{name: string, createdAt: string}>} */
+const Rotate = component(({name, createdAt}) => {
     const [overlap, setOverlap] = useState('24h');
+    const id = `${name} ${createdAt}`;
+    const obstacle = Date.now() < (overlapEnds.get(id) ?? 0) && /[1-9]/.test(overlap)
+        ? 'The overlap of the last rotation still runs. Wait for its end, or enter 0s to end both secrets now.' : undefined;
     return actionForm({
-        action: actions.rotateSecret(name, overlap), label: 'Rotate the secret', done: (webhook) => `${webhook.name} has a new secret.`,
+        action: actions.rotateSecret(name, overlap), label: 'Rotate the secret', obstacle,
+        done() {
+            overlapEnds.set(id, Date.now() + millisOf(overlap));
+            return `${name} has a new secret.`;
+        },
         next: ({secret = ''}) => openDialog(`The new secret of ${name}`, signingSecret(secret),
             h('footer.actions', button({label: 'Done', look: 'primary', onClick: closeDialog}))),
     }, Field({label: 'Overlap', value: overlap, onInput: setOverlap, required: true,
         hint: 'For this time requests are signed with both secrets. After it, an endpoint that has only the old one refuses them.'}));
 });
 
-/** @param {Api.Webhook} webhook */
-export const endpointCard = (webhook) => card({title: 'Endpoint', actions: [
-    dialogButton({label: 'Rotate the secret', small: true}, `Rotate the secret of ${webhook.name}?`, Rotate({name: webhook.name})),
+/** @param {Api.Webhook} webhook @param {string} createdAt tells it from an earlier one of this name */
+export const endpointCard = (webhook, createdAt) => card({title: 'Endpoint', actions: [
+    dialogButton({label: 'Rotate the secret', small: true}, `Rotate the secret of ${webhook.name}?`,
+        Rotate({name: webhook.name, createdAt})),
     dialogButton({label: 'Edit', about: 'the endpoint', small: true}, `Endpoint of ${webhook.name}`, Edit({webhook})),
 ]}, facts([
     ['Request', mono(`${webhook.method} ${webhook.url}`)],

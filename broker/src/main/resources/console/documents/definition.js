@@ -63,7 +63,7 @@ export const page = component(({route}) => {
     const preview = useQuery(mayPreview && actions.previewDocuments(name));
     return [
         PageHead({title: name, parent: ['Documents', '#/documents'], help: 'documents',
-            status: state.data && badge(documentsStatus(state.data, watched.get().alerts)), actions: state.data && buttons(state.data)}),
+            status: state.data && badge(documentsStatus(state.data, watched.get())), actions: state.data && buttons(state.data)}),
         Alerts({about: ({subject, subject_kind: kind}) => kind === 'documents' && subject === name}),
         loaded(state, (documents) => [summary(documents), checks(preview.data),
             mayPreview && card({title: 'A real document'}, loaded(preview, realDocument))]),

@@ -1,5 +1,5 @@
 // The tables of a document, which is read from Postgres after each tick.
-import {useRef} from 'preact/hooks';
+import {useLayoutEffect, useRef} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {send} from '../api/http.js';
@@ -66,6 +66,7 @@ const Root = component(({stream, value, onChange}) => loaded(useQuery(queries.ta
 const Editor = component(({stream, choice, edited, stored = []}) => {
     const [{name, root, ticked}, set] =
         useForm({name: edited ?? '', root: stored[0]?.table ?? '', ticked: stored.filter(({joined}) => joined)});
+    useLayoutEffect(() => (edited ? undefined : set({root: '', ticked: []})), [stream]);
     const tree = treeOf(root, ticked);
     const preview = useQuery(useSettled(root !== '' && actions.previewTree(stream, tree)), {keep: true});
     // The tables stay while the node refuses a tree, so that one can be unticked.
@@ -107,4 +108,4 @@ export const page = ({route}) => h('div.walk.broad',
     PageHead({title: route.query.edit ? `Edit ${route.query.edit}` : 'Define documents', parent: ['Documents', '#/documents'],
         help: 'documents'}),
     WithStream({route, view: (stream, choice) => (route.query.edit
-        ? Stored({stream, edited: route.query.edit, key: route.query.edit}) : Editor({stream, choice, key: stream}))}));
+        ? Stored({stream, edited: route.query.edit, key: route.query.edit}) : Editor({stream, choice}))}));

@@ -24,7 +24,7 @@ const list = (all) => table('Documents', all, ({name}) => name, [
     {title: 'Name', kind: 'wide', cell: ({name, root, joins}) => [nameLink(href(['documents', name]), name),
         h('span.hint', isolated(joins.length > 0 ? `${root} with ${listed(joins.map(({member}) => member))}` : root))]},
     {title: 'Stream', cell: ({stream}) => stream},
-    {title: 'State', cell: (documents) => [mark(documentsStatus(documents, watched.get().alerts)), h('span.hint', progress(documents))]},
+    {title: 'State', cell: (documents) => [mark(documentsStatus(documents, watched.get())), h('span.hint', progress(documents))]},
     {title: 'Lag', kind: 'number', cell: (documents) => seconds(documents.lag_seconds)},
 ]);
 
@@ -36,7 +36,7 @@ export const page = component(() => {
     const refused = refusal(me(), ['view']);
     const state = useQuery(!refused && queries.allDocuments(), {everyMillis: 2000});
     return [
-        PageHead({title: 'Documents', help: 'documents', actions: state.data?.documents.length !== 0 && defineButton(),
+        PageHead({title: 'Documents', help: 'documents', actions: Boolean(refused ?? state.data?.documents.length) && defineButton(),
             lead: 'A document is a row with its parents and children. It is sent again whenever one of them changes.'}),
         card({flush: true}, refused ? empty('lock', 'Your key cannot see documents', refused)
             : loaded(state, ({documents}) => (documents.length > 0 ? list(documents) : nothing()))),

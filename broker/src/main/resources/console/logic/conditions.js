@@ -1,5 +1,5 @@
 // Conditions that somebody picks, as the expression of a filter.
-import {matches} from './scopes.js';
+import {selects} from './names.js';
 
 /** @typedef {{column: string, operator: string, value: string}} Condition */
 /** @typedef {Pick<Api.Table['columns'][0], 'name' | 'type'>} Column */
@@ -47,7 +47,7 @@ export function expressionOf(typed, conditions, columns) {
 
 /** The tables that the names and patterns of a filter select. @param {Api.Table[]} tables @param {string[]} [patterns] */
 export const selectedTables = (tables, patterns = []) =>
-    tables.filter(({name}) => patterns.length === 0 || patterns.some((pattern) => matches(pattern, name)));
+    tables.filter(({name}) => patterns.length === 0 || patterns.some((pattern) => selects(pattern, name)));
 
 /** Each name comes once. @param {Api.Table[]} tables */
 export const columnsOf = (tables) => [...new Map(tables.flatMap(({columns}) => columns).map((column) => [column.name, column])).values()];

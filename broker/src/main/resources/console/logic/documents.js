@@ -1,5 +1,6 @@
 // The tables that somebody has ticked for a document, and the request that they make.
 import {listed} from './format.js';
+import {haltedBySource} from './health.js';
 
 /** @type {Record<Api.Documents['state'], Status>} */
 const STATES = {
@@ -7,10 +8,11 @@ const STATES = {
     waiting: {tone: 'warn', word: 'Waiting'}, broken: {tone: 'bad', word: 'Broken'},
 };
 
-/** @param {Api.Documents} documents @param {Api.Alert[]} [alerts] @returns {Status} */
-export function documentsStatus({name, state}, alerts = []) {
+/** @param {Api.Documents} documents @param {{alerts?: Api.Alert[], cluster?: Api.Cluster}} watched @returns {Status} */
+export function documentsStatus(documents, {alerts = [], cluster}) {
+    const {name, state} = documents;
     const isStalled = alerts.some(({code, subject}) => code === 'documents_stalled' && subject === name);
-    return isStalled && state !== 'waiting' ? {tone: 'warn', word: 'Stalled'} : STATES[state];
+    return isStalled && state !== 'waiting' ? {tone: 'warn', word: 'Stalled'} : haltedBySource(documents, cluster) ?? STATES[state];
 }
 
 /** @param {string} name */

@@ -46,6 +46,13 @@ export function notLive(stream, cluster, isLost) {
     return source.code === 'ok' ? undefined : {tone, word: `Source: ${word}`};
 }
 
+/**
+ * Documents and timers are live only while their source streams.
+ * @param {Pick<Api.Documents | Api.Timer, 'stream' | 'state'>} derived @param {Api.Cluster | undefined} cluster
+ */
+export const haltedBySource = ({stream, state}, cluster) =>
+    (state === 'live' && cluster?.sources.some(({name}) => name === stream) ? notLive(stream, cluster, false) : undefined);
+
 /** One sentence on the cluster, and one that adds to it. @param {Api.Cluster} cluster @param {Api.Alert[] | undefined} alerts */
 export function health(cluster, alerts) {
     const all = cluster.nodes.length;

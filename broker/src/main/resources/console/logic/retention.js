@@ -18,6 +18,12 @@ function exact(value, units) {
     return value > 0 ? `${value / size}${unit}` : '';
 }
 
+/** A duration such as `24h`, or 0 for any other form. @param {string} text */
+export function millisOf(text) {
+    const [, number, unit] = /^([\d.]+)([a-z]+)$/.exec(text) ?? [];
+    return Number(number) * (TIMES.find(([name]) => name === unit)?.[1] ?? 0) || 0;
+}
+
 /** @param {Partial<Api.Stream['retention']>} retention @returns {Fields} */
 export function fieldsOf(retention) {
     const {time = '0s', bytes: size = 0, hold_bytes: hold = 0, disk_share: share} = retention ?? {};

@@ -1,4 +1,5 @@
 // What every page says while its node or the leader is missing.
+import {useLayoutEffect} from 'preact/hooks';
 import {useStore} from '../api/hooks.js';
 import {base, session} from '../api/session.js';
 import {signInFragment} from '../logic/address.js';
@@ -25,9 +26,22 @@ const continueOn = (node) => button({
     onClick: () => location.assign(`${node.http}/console/${signInFragment(session.get().token ?? '', location.hash)}`),
 });
 
+/** Keeps a scrolled page in place, because a banner above it would push a form's error out of sight. @param {unknown[]} causes */
+function useSteadyPage(causes) {
+    const top = () => document.querySelector('.page')?.getBoundingClientRect().top ?? 0;
+    const before = top();
+    useLayoutEffect(() => {
+        if (before < 0) {
+            scrollBy(0, top() - before);
+        }
+    }, causes);
+}
+
 /** @type {Component<{quiet: boolean}>} `quiet` on the overview, whose headline says that there is no leader */
 export const Connection = component(({quiet}) => {
     const {cluster, lostAt} = useStore(watched);
+    const isLeaderless = cluster && !leaderOf(cluster);
+    useSteadyPage([lostAt, isLeaderless]);
     if (lostAt) {
         const others = cluster ? otherNodes(cluster) : [];
         return h('div.connection', notice('warn',
@@ -36,6 +50,6 @@ export const Connection = component(({quiet}) => {
                 others.length > 0 && ' If only this node has failed, the others carry on without it.'),
             others.length > 0 && h('div.actions', others.map(continueOn))));
     }
-    return !quiet && cluster && !leaderOf(cluster)
+    return !quiet && isLeaderless
         && h('div.connection', notice('info', 'The cluster has no leader at the moment. This page continues when one is elected.'));
 });

@@ -41,7 +41,7 @@ export const page = component(() => {
     const left = streams.filter(({name}) => state.data?.sources.every((source) => source.stream !== name || isDeleted(source)));
     const sources = state.data?.sources.filter(({stream}) => !left.some(({name}) => name === stream));
     return [
-        PageHead({title: 'Sources', help: 'postgres', actions: sources?.length !== 0 && connectButton(),
+        PageHead({title: 'Sources', help: 'postgres', actions: Boolean(refused ?? sources?.length) && connectButton(),
             lead: 'The databases that Penstock reads. The changes of each go into a stream of the same name.'}),
         card({flush: true}, refused ? empty('lock', 'Your key cannot see sources', refused)
             : loaded(state, () => (sources?.length ? list(sources, streams) : nothing()))),

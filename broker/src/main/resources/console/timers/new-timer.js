@@ -1,4 +1,5 @@
 // The form of a new timer, beside what Postgres has for it.
+import {useLayoutEffect} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {send} from '../api/http.js';
@@ -31,7 +32,7 @@ const ruleFields = (rule, set) => [
         Field({label: 'Limit for overdue rows', value: rule.max_overdue, onInput: (text) => set({max_overdue: text}),
             hint: 'A row that is more overdue when it is written, as in an import, is late.'}),
         Select({label: 'Late rows', value: rule.late_rows ?? 'hold', onChange: (word) => set({late_rows: word === 'skip' ? word : 'hold'}),
-            options: [['hold', 'Hold back until I decide'], ['skip', 'Skip']]}),
+            options: [['hold', 'Hold back'], ['skip', 'Skip']]}),
         Field({label: 'Time zone', required: true, value: rule.time_zone, onInput: (text) => set({time_zone: text}),
             hint: 'It applies to a column of the type timestamp or date.'})),
 ];
@@ -43,6 +44,7 @@ const preview = (check) => [nextRows(check),
 /** @type {Component<{stream: string, choice?: Child}>} */
 const NewTimer = component(({stream, choice}) => {
     const [{name, ...rule}, set] = useForm(DEFAULTS);
+    useLayoutEffect(() => set({table: ''}), [stream]);
     const isComplete = rule.table !== '' && rule.due !== '';
     const published = useQuery(queries.tables(stream));
     const check = useQuery(useSettled(isComplete && actions.checkTimer(stream, rule)), {keep: true});
@@ -71,4 +73,4 @@ const NewTimer = component(({stream, choice}) => {
 /** @type {Page} */
 export const page = ({route}) => h('div.walk.broad',
     PageHead({title: 'Add a timer', parent: ['Timers', '#/timers'], help: 'timers'}),
-    WithStream({route, view: (stream, choice) => NewTimer({stream, choice, key: stream})}));
+    WithStream({route, view: (stream, choice) => NewTimer({stream, choice})}));

@@ -17,7 +17,7 @@ import {component, h} from '../ui/h.js';
 import {card, empty, facts, loaded, PageHead} from '../ui/layout.js';
 import {table} from '../ui/table.js';
 import {badge, isolated, mono, nameLink, Time} from '../ui/text.js';
-import {STATES} from './list.js';
+import {timerStatus} from './list.js';
 
 /** @param {Api.Timer} timer */
 const buttons = ({name, stream, firings, state, readers}) => [
@@ -83,7 +83,7 @@ export const page = component(({route}) => {
     const check = useQuery(mayCheck && queries.timerCheck(name), {everyMillis: 10_000});
     return [
         PageHead({title: name, parent: ['Timers', '#/timers'], help: 'timers',
-            status: state.data && badge(STATES[state.data.state]), actions: state.data && buttons(state.data)}),
+            status: state.data && badge(timerStatus(state.data)), actions: state.data && buttons(state.data)}),
         Alerts({about: ({subject, subject_kind: kind}) => kind === 'timer' && subject === name}),
         loaded(state, (timer) => [heldRows(timer), summary(timer), checks(check.data),
             mayCheck && card({title: 'Next rows', flush: true}, loaded(check, nextRows))]),
