@@ -99,7 +99,7 @@ async function crossAGap(tab, url) {
 
     await loseTheSlot(tab, url);
     await pressAndConfirm(tab, 'Accept the gap');
-    await sees(tab, 'Streaming');
+    await sees(tab, /^Streaming$/);
     await sql(url, 'insert into parcels values (4712)');
     await visit(tab, '#/events?stream=second');
     await sees(tab.getByRole('row', {name: /insert/i}), '4712');
