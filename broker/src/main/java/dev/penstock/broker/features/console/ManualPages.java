@@ -69,6 +69,12 @@ final class ManualPages {
         String html = HtmlRenderer.builder()
                 .extensions(extensions)
                 .attributeProviderFactory(context -> (node, tag, attributes) -> relink(path, attributes))
+                .attributeProviderFactory(_ -> (_, tag, attributes) -> {
+                    // A table scrolls on a narrow screen, which the keyboard can do only if it takes the focus.
+                    if (tag.equals("table")) {
+                        attributes.put("tabindex", "0");
+                    }
+                })
                 .build()
                 .render(Parser.builder().extensions(extensions).build().parse(markdown));
         String toConsole = "../".repeat((int) path.chars().filter(c -> c == '/').count());
