@@ -72,7 +72,8 @@ class ConsoleRoutesTest extends OnTestNode {
             }
         }
 
-        assertThat(pages.get("/console/manual/production/runbook.html")).contains("id=\"backup_failed\"", "<table>");
+        assertThat(pages.get("/console/manual/production/runbook.html"))
+                .contains("id=\"backup_failed\"", "<table tabindex=\"0\">");
         assertThat(get("/console/manual/..%2Fconsole/index.html").status()).isIn(400, 404);
     }
 
