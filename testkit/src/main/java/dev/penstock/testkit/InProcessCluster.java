@@ -189,6 +189,7 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
         nodes.startStopped();
         PenstockClient client = client();
         client.sources().list().forEach(source -> deleteSource(source.name()));
+        client.fills().list().forEach(fill -> deleteSource(fill.stream()));
         client.keys().stream()
                 .filter(key -> !List.of("ADMIN", "STRANGER").contains(key.id()))
                 .forEach(key -> client.revokeKey(key.id(), false));

@@ -250,7 +250,9 @@ public abstract class TestCluster {
         client.timers().list().stream()
                 .filter(timer -> timer.stream().equals(name))
                 .forEach(timer -> client.timers().delete(timer.name()));
-        client.sources().remove(name, false);
+        if (client.sources().list().stream().anyMatch(source -> source.name().equals(name))) {
+            client.sources().remove(name, false);
+        }
         // The request is refused while the groups are still being deleted.
         await("the deletion of the stream " + name)
                 .atMost(TIMEOUT)
