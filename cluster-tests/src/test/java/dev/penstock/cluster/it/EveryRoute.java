@@ -37,9 +37,9 @@ final class EveryRoute {
             "(GET|POST) /v1/(documents|timers).*",
             "POST /v1/(keys|sources|databases|backfills|fills|cluster|resources|backup)(/.*)?",
             "POST /v1/(groups|(sinks|webhooks)(/test|/\\{\\w+}/test)?)",
-            "POST .*/(pause|resume|ack|nack|release|extend|discard|wait|retry-now|skip|accept-loss|accept-gap|rotate-secret|recover|tokens)",
-            "GET /v1/streams/\\{stream}/(tables.*|row-types)",
-            ".* /v1/sinks/.*/(verify|verification.*)",
+            "POST .*/(pause|resume|ack|nack|reject|retry-later|release|extend|discard|wait|retry-now|skip|accept-loss|accept-gap|rotate-secret|recover|tokens)",
+            "GET /v1/streams/\\{stream}/(tables.*|table-names|position|row-types)",
+            ".* /v1/sinks/.*/(verify|verification.*|tables)",
             "GET /v1/sources/\\{source}/backfills/\\{backfill}"));
 
     record Call(String method, String path, String body) {}
