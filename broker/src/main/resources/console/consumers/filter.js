@@ -1,5 +1,5 @@
 // The fields of a filter, which is tried on the newest events while somebody types.
-import {useState} from 'preact/hooks';
+import {useEffect, useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useQuery, useSettled} from '../api/hooks.js';
 import {actionTag, gist, rowName, useDerivedTables, useWholeName} from '../events/parts.js';
@@ -34,9 +34,17 @@ const Tables = component(({stream, names, chosen, onChange}) => {
     const matching = search.trim() ? [...found, ...typed] : [];
     const [only] = matching.length === 1 ? matching : [];
     const isLeftOut = search.trim() !== '' && !matching.some((name) => chosen.includes(name));
+    // Enter can come before the node has completed the name.
+    const [entered, setEntered] = useState('');
+    useEffect(() => {
+        if (only && entered === search) {
+            setEntered('');
+            onChange(toggled(chosen, only, true));
+        }
+    });
     return fieldset('Tables',
         h('div.unlabelled', Field({label: 'Search the tables', type: 'search', value: search, onInput: setSearch,
-            onEnter: () => only && onChange(toggled(chosen, only, true)),
+            onEnter: () => setEntered(search),
             refusal: isLeftOut ? 'Tick a table that this search finds, or empty the field.' : undefined,
             placeholder: 'Search, or type a pattern such as tenant_*.orders'})),
         h('div.checks', shown.map((name) => h('div', {key: name},
