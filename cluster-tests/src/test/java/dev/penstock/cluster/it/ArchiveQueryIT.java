@@ -263,6 +263,8 @@ class ArchiveQueryIT {
             table.change();
             snapshot(table, table.hasObstacle() ? Expected.ANYTHING : Expected.ANSWER);
         }
+        // A source that lags would find the next migration in the catalog already, and could not vouch for these rows.
+        awaitLook();
     }
 
     private void snapshot(QueriedName table, Expected expected) throws SQLException {
