@@ -91,9 +91,9 @@ const Rotate = component(({name, createdAt}) => {
         ? 'The overlap of the last rotation still runs. Wait for its end, or enter 0s to end both secrets now.' : undefined;
     return actionForm({
         action: actions.rotateSecret(name, overlap), label: 'Rotate the secret', obstacle,
-        done() {
+        done(webhook) {
             overlapEnds.set(id, Date.now() + millisOf(overlap));
-            return `${name} has a new secret.`;
+            return `${webhook.name} has a new secret.`;
         },
         next: ({secret = ''}) => openDialog(`The new secret of ${name}`, signingSecret(secret),
             h('footer.actions', button({label: 'Done', look: 'primary', onClick: closeDialog}))),
