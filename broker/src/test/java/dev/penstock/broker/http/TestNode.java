@@ -114,6 +114,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -195,6 +196,13 @@ public final class TestNode implements AutoCloseable {
 
     /** Whether reads without a filter also come from {@link #stored}, instead of {@link #log}. */
     public volatile boolean readsStored;
+
+    /** The published tables, as this node knows them. */
+    public volatile Map<String, List<String>> columns =
+            Map.of("audit.log", List.of("id", "line"), "public.items", List.of());
+
+    /** Completes when {@link #columns} have been read again. */
+    public volatile Supplier<CompletableFuture<Void>> catalogRead = () -> CompletableFuture.completedFuture(null);
 
     public final InMemoryCommits commits = new InMemoryCommits();
     public final GroupWaits waits;
@@ -278,11 +286,17 @@ public final class TestNode implements AutoCloseable {
                 stored,
                 stored,
                 stored,
-                source -> new SourceView.Published(
-                        true,
-                        Map.of("audit.log", List.of("id", "line"), "public.items", List.of()),
-                        Map.of("audit.log", List.of("id")),
-                        Map.of()),
+                new SourceView() {
+                    @Override
+                    public Published published(String source) {
+                        return new Published(true, columns, Map.of("audit.log", List.of("id")), Map.of());
+                    }
+
+                    @Override
+                    public CompletableFuture<Void> refreshPublished(String source) {
+                        return catalogRead.get();
+                    }
+                },
                 SinkTypes::expressions);
         service.admitBy(backfills.filterCheck().admission());
         StreamTokens tokens = new StreamTokens(CLUSTER_SECRET.getBytes(StandardCharsets.UTF_8), clock);

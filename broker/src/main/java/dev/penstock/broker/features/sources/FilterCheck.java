@@ -22,6 +22,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,8 @@ public final class FilterCheck {
 
     /** A request waits this long for a source that is connecting. After that its reader is judged by the stored tables. */
     private static final long OPENING_MILLIS = 5_000;
+
+    public static final Duration LONGEST_REFRESH = Duration.ofMillis(OPENING_MILLIS + REFRESH_TIMEOUT_MILLIS);
 
     private static final long POLL_MILLIS = 50;
 

@@ -7,6 +7,10 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +89,16 @@ class FilterWarningsForwardTest {
                             .text())
                     .contains("RISK_NOT_ACCEPTED", WARNING);
         }
+    }
+
+    @Test
+    void shouldGrantATokenForANewColumnThatTheLeaderIsSlowToFind() throws IOException {
+        leader.catalogRead = () -> CompletableFuture.runAsync(
+                () -> leader.columns = Map.of("audit.log", List.of("id", "line", "lien")),
+                CompletableFuture.delayedExecutor(1_200, TimeUnit.MILLISECONDS));
+
+        assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + GOOD.replace("line", "lien") + "}"))
+                .isEmpty();
     }
 
     @Test

@@ -32,7 +32,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The warnings of a filter and a transform, for a request that any node serves itself. Only the leader knows the publication, and the
- * request must not depend on it: without its answer this node judges by the stored tables. Thread-safe, never blocks.
+ * request must not depend on it: without its answer this node judges by the stored tables. Those may lack the last migration, so a
+ * refusal waits for a slow leader. Thread-safe, never blocks.
  */
 public final class LeaderWarnings {
 
@@ -52,11 +53,13 @@ public final class LeaderWarnings {
     private final FilterCheck check;
     private final ReaderPool readers;
     private final LeaderCall leader;
+    private final LeaderCall slowLeader;
 
     public LeaderWarnings(FilterCheck check, ReaderPool readers, LeaderCall.Ports cluster) {
         this.check = check;
         this.readers = readers;
         this.leader = new LeaderCall(cluster, PATH, TIMEOUT, this::check);
+        this.slowLeader = new LeaderCall(cluster, PATH, FilterCheck.LONGEST_REFRESH.plus(TIMEOUT), this::check);
     }
 
     /**
@@ -103,8 +106,16 @@ public final class LeaderWarnings {
         filter.tables().forEach(request.putArray("tables")::add);
         filter.actions().forEach(request.putArray("actions")::add);
         request.set("transform", TransformJson.write(transform));
-        return leader.ask(Json.bytes(out -> out.writeTree(request)))
-                .exceptionallyCompose(failure -> readers.read(() -> answer(request)));
+        byte[] body = Json.bytes(out -> out.writeTree(request));
+        return leader.ask(body)
+                .exceptionallyCompose(failure -> readers.read(() -> answer(request))
+                        .thenCompose(own -> refuses(own)
+                                ? slowLeader.ask(body).exceptionally(again -> own)
+                                : CompletableFuture.completedFuture(own)));
+    }
+
+    private static boolean refuses(JsonNode answer) {
+        return answer.has("refusal") || answer.has("risks");
     }
 
     /** The leader's side of a call. */
@@ -118,7 +129,7 @@ public final class LeaderWarnings {
      */
     private CompletableFuture<JsonNode> check(JsonNode request) {
         return readers.read(() -> answer(request))
-                .thenCompose(answer -> isFirstWithItsTransform(request) || answer.has("refusal") || answer.has("risks")
+                .thenCompose(answer -> isFirstWithItsTransform(request) || refuses(answer)
                         ? check.refresh(request.path("stream").asText())
                                 .thenCompose(refreshed -> readers.read(() -> answer(request)))
                         : CompletableFuture.completedFuture(answer));
