@@ -21,8 +21,8 @@ public final class ConsumerRecord {
     private long latestRowMillis;
     private String lastFailure = "";
 
-    /** A request without a success, at the node with this URL. */
-    public record Failure(String url, String message) {}
+    /** A request without a success, at the node with this URL, and when it ended by {@link System#nanoTime}. */
+    public record Failure(String url, String message, long nanos) {}
 
     /** @param keep true to keep every delivery, ack and failure for a proof */
     public ConsumerRecord(boolean keep) {
@@ -32,7 +32,7 @@ public final class ConsumerRecord {
     synchronized void failed(String url, Exception failure) {
         lastFailure = String.valueOf(failure.getMessage());
         if (keep) {
-            failures.add(new Failure(url, lastFailure));
+            failures.add(new Failure(url, lastFailure, System.nanoTime()));
         }
     }
 
