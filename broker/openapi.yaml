@@ -16,7 +16,7 @@ info:
     Every answer to a group operation has the header `penstock-log-index`: the index in the cluster's log at which it was decided. Every 503 and 429 has
     `Retry-After`. A request that got a 503, or no answer, may have been applied: repeat it.
 
-    Every answer to a request with a key has the header `penstock-node`, the id of the node that answers, and `penstock-leader`, that of the leader,
+    Every answer to a request with an API key has the header `penstock-node`, the id of the node that answers, and `penstock-leader`, that of the leader,
     unless the node knows none. A client with the URLs of several nodes can send requests about groups to the leader's, which saves a hop.
   license:
     name: Apache-2.0
@@ -40,7 +40,7 @@ tags:
 - name: timers
   description: Timers send a row when its time has come.
 - name: tables
-  description: "The columns of tables, their history, and types for their rows."
+  description: "The columns of tables, their changes, and types for their rows."
 - name: node
   description: "The cluster, its health and its metrics."
 - name: keys
@@ -109,7 +109,7 @@ paths:
       operationId: listGroups
       tags:
       - groups
-      summary: List the groups that the key may consume.
+      summary: List the groups that the API key may consume.
       security:
       - bearer:
         - view
@@ -969,7 +969,7 @@ paths:
         required: true
       - name: state
         in: query
-        description: "By default, all unacknowledged messages. `parked` lists the blocked keys of an ordered group, also those among the 20,000 events from `scan` on."
+        description: "By default, all unacknowledged messages. `parked` lists the blocked rows of an ordered group, also those among the 20,000 events from `scan` on."
         schema:
           type: string
           enum:
@@ -1011,7 +1011,7 @@ paths:
         required: false
       responses:
         "200":
-          description: "A page, which may be short without being the last. The state `dead` gives dead letters. The state `parked` gives keys."
+          description: "A page, which may be short without being the last. The state `dead` gives dead letters. The state `parked` gives rows."
           headers:
             penstock-log-index:
               $ref: "#/components/headers/LogIndex"
@@ -1037,7 +1037,7 @@ paths:
       operationId: traceEvent
       tags:
       - streams
-      summary: "Get the positions of an event, and its state in each group that the key may see."
+      summary: "Get the positions of an event, and its state in each group that the API key may see."
       security:
       - bearer:
         - view
@@ -1421,7 +1421,7 @@ paths:
       operationId: listStreams
       tags:
       - streams
-      summary: List the streams that the key may read.
+      summary: List the streams that the API key may read.
       security:
       - bearer:
         - view
@@ -1519,7 +1519,7 @@ paths:
         required: false
       - name: token
         in: query
-        description: "A token of `createStreamToken`, in place of a key."
+        description: "A token of `createStreamToken`, in place of an API key."
         schema:
           type: string
         required: false
@@ -1734,7 +1734,7 @@ paths:
       description: |-
         A request with a time, an LSN, or a parameter other than `at`,
         `after`, `offset`, `limit`, `wait` and `transform` is a search: it stops after about half a second, and
-        `scan` says what it has covered. Messages to a queue are left out unless the key may receive from it.
+        `scan` says what it has covered. Messages to a queue are left out unless the API key may receive from it.
       security:
       - bearer:
         - read
@@ -2237,7 +2237,7 @@ paths:
         required: true
       - name: key
         in: query
-        description: "The value of the key. For several columns it is `7,42`, `tenant=7,id=42`, or the JSON of `metadata.key`."
+        description: "The value of the primary key. For several columns it is `7,42`, `tenant=7,id=42`, or the JSON of `metadata.key`."
         schema:
           type: string
           maxLength: 4096
@@ -2327,7 +2327,7 @@ paths:
       operationId: waitForGroup
       tags:
       - groups
-      summary: "Wait until a group, a webhook or a sink has finished everything that was committed before this request."
+      summary: "Wait until a group, a webhook or a sink has acknowledged everything that was committed before this request."
       description: "A repeated request also waits for the commits in between, unless it has a `cursor`."
       security:
       - bearer:
@@ -2347,7 +2347,7 @@ paths:
               $ref: "#/components/schemas/WaitRequest"
       responses:
         "200":
-          description: The group has finished.
+          description: The group has acknowledged everything.
           headers:
             penstock-log-index:
               $ref: "#/components/headers/LogIndex"
@@ -3017,7 +3017,7 @@ paths:
       operationId: fireHeldRows
       tags:
       - timers
-      summary: Fire the rows that a timer holds back.
+      summary: Fire the late rows of a timer.
       security:
       - bearer:
         - admin
@@ -3055,7 +3055,7 @@ paths:
       operationId: dismissHeldRows
       tags:
       - timers
-      summary: "Dismiss the rows that a timer holds back, so that they never fire for their present times."
+      summary: "Dismiss the late rows of a timer, so that they never fire for their present times."
       security:
       - bearer:
         - admin
@@ -4482,7 +4482,7 @@ paths:
       operationId: console
       tags:
       - node
-      summary: "Get the console, a page that uses this API with the key that you give it."
+      summary: "Get the console, a page that uses this API with the API key that you give it."
       security: []
       responses:
         "200":
@@ -4518,7 +4518,7 @@ paths:
         required: false
       - name: key
         in: query
-        description: Return only entries of this key.
+        description: Return only entries of this API key.
         schema:
           type: string
         required: false
@@ -4532,7 +4532,7 @@ paths:
         required: false
       - name: administrative
         in: query
-        description: "Return only changes by keys with the scope `admin`, without new tokens. The default is `false`."
+        description: "Return only changes by API keys with the scope `admin`, without new tokens. The default is `false`."
         schema:
           type: boolean
         required: false
@@ -4794,14 +4794,14 @@ paths:
       operationId: finalizeUpgrade
       tags:
       - node
-      summary: Finish an upgrade.
+      summary: Finalize an upgrade.
       description: No node can then return to the old version.
       security:
       - bearer:
         - admin
       responses:
         "200":
-          description: "The upgrade is finished, or was finished before."
+          description: "The upgrade is finalized, or was finalized before."
           headers:
             penstock-log-index:
               $ref: "#/components/headers/LogIndex"
@@ -4900,7 +4900,7 @@ paths:
       tags:
       - node
       summary: Check that the node can serve requests.
-      description: "With a query such as `grace=2s`, a node that has known no leader for less than that time counts as ready, because it holds requests through an election."
+      description: "With a query such as `grace=2s`, a node that has known no leader for less than that time counts as ready, because its requests wait for the end of an election."
       security: []
       responses:
         "200":
@@ -4923,7 +4923,7 @@ paths:
       tags:
       - node
       summary: Check that changes arrive from all sources.
-      description: "This is separate from the readiness of the node. `detail` is empty and `coverage` is missing unless the key has `monitor`, `view`, or `read` for the stream."
+      description: "This is separate from the readiness of the node. `detail` is empty and `coverage` is missing unless the API key has `monitor`, `view`, or `read` for the stream."
       security: []
       responses:
         "200":
@@ -4946,7 +4946,7 @@ paths:
       tags:
       - node
       summary: Get the metrics for Prometheus.
-      description: With `metrics.public` no key is needed.
+      description: With `metrics.public` no API key is needed.
       security:
       - bearer:
         - monitor
@@ -5001,13 +5001,13 @@ paths:
       operationId: startBackupsOver
       tags:
       - node
-      summary: "Let backups and new sources continue although the target has another history, or has lost backups."
+      summary: "Let backups and new sources continue although the target has another history ID, or has lost backups."
       security:
       - bearer:
         - admin
       responses:
         "200":
-          description: "The leader continues, and keeps other histories' backups."
+          description: "The leader continues, and keeps the backups with other history IDs."
           headers:
             penstock-log-index:
               $ref: "#/components/headers/LogIndex"
@@ -5077,13 +5077,13 @@ paths:
         required: false
       - name: from
         in: query
-        description: The first key in hexadecimal. The default is `00`.
+        description: The first storage key in hexadecimal. The default is `00`.
         schema:
           type: string
         required: false
       - name: to
         in: query
-        description: The key before which the range ends. The default is `ff`.
+        description: The storage key before which the range ends. The default is `ff`.
         schema:
           type: string
         required: false
@@ -5142,7 +5142,7 @@ paths:
       operationId: stats
       tags:
       - node
-      summary: "Get rates, backlogs and latencies, with up to an hour of history."
+      summary: "Get rates, backlogs and latencies, of up to an hour."
       security:
       - bearer:
         - monitor
@@ -5164,7 +5164,7 @@ paths:
         required: false
       responses:
         "200":
-          description: "The history, oldest first."
+          description: "The samples, oldest first."
           content:
             application/json:
               schema:
@@ -5184,7 +5184,7 @@ paths:
       operationId: describeOwnKey
       tags:
       - keys
-      summary: Describe the key of the request.
+      summary: Describe the API key of the request.
       security:
       - bearer:
         - monitor
@@ -5200,7 +5200,7 @@ paths:
         - admin
       responses:
         "200":
-          description: The key.
+          description: The API key.
           content:
             application/json:
               schema:
@@ -5218,7 +5218,7 @@ paths:
       operationId: listKeys
       tags:
       - keys
-      summary: "List all keys of the configuration and of the cluster, without secrets."
+      summary: "List all API keys of the configuration and of the cluster, without secrets."
       security:
       - bearer:
         - view
@@ -5226,7 +5226,7 @@ paths:
         - admin
       responses:
         "200":
-          description: All keys.
+          description: All API keys.
           headers:
             penstock-log-index:
               $ref: "#/components/headers/LogIndex"
@@ -5246,7 +5246,7 @@ paths:
       operationId: createKey
       tags:
       - keys
-      summary: Create a key.
+      summary: Create an API key.
       description: "Only this response has its secret. A repeated request gets `KEY_EXISTS`, or creates another key if it has no `id`."
       security:
       - bearer:
@@ -5282,7 +5282,7 @@ paths:
       operationId: rotateKey
       tags:
       - keys
-      summary: Create a new secret for a key.
+      summary: Create a new secret for an API key.
       description: "The old one stays valid for a while. During that time, another rotation gets `KEY_CHANGED`. An overlap of 0 is never refused, and ends all earlier secrets."
       security:
       - bearer:
@@ -5327,7 +5327,7 @@ paths:
       operationId: revokeKey
       tags:
       - keys
-      summary: "Revoke a key, or only its secret before the last rotation."
+      summary: "Revoke an API key, or only its secret before the last rotation."
       description: Repeating the request is no error.
       security:
       - bearer:
@@ -6812,7 +6812,7 @@ paths:
         - view
       responses:
         "200":
-          description: "The fills, finished ones included."
+          description: "The fills, complete ones included."
           headers:
             penstock-log-index:
               $ref: "#/components/headers/LogIndex"
@@ -7408,7 +7408,7 @@ components:
       type: http
       scheme: bearer
       description: |
-        `<id>.<secret>` of a key. The names beside it are the scopes of which the key must have one: `consume` for the group of the
+        `<id>.<secret>` of an API key. The names beside it are the scopes of which the key must have one: `consume` for the group of the
         path, `read` for the stream, `admin` for everything. An AWS signature, version 4, with the same id and secret does as well.
     streamToken:
       type: apiKey
@@ -7428,13 +7428,13 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.UNAUTHENTICATED:
-      description: A valid key is needed (`UNAUTHENTICATED`).
+      description: A valid API key is needed (`UNAUTHENTICATED`).
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.FORBIDDEN:
-      description: The key lacks the scope (`FORBIDDEN`).
+      description: The API key lacks the scope (`FORBIDDEN`).
       content:
         application/problem+json:
           schema:
@@ -7446,7 +7446,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.GROUP_EXISTS.GROUP_LIMIT.UPGRADE_UNFINISHED:
-      description: A different group has this name (`GROUP_EXISTS`). There are too many groups or webhooks (`GROUP_LIMIT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      description: A different group has this name (`GROUP_EXISTS`). There are too many groups or webhooks (`GROUP_LIMIT`). The cluster's upgrade is not finalized (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -7504,7 +7504,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.GROUP_CHANGED.UPGRADE_UNFINISHED:
-      description: The group was changed meanwhile (`GROUP_CHANGED`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      description: The group was changed meanwhile (`GROUP_CHANGED`). The cluster's upgrade is not finalized (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -7522,13 +7522,13 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.OFFSET_ABANDONED.OFFSET_TRIMMED:
-      description: The offset is of a history that a restore has abandoned (`OFFSET_ABANDONED`). The offset is no longer stored (`OFFSET_TRIMMED`).
+      description: The offset is of events that a restore has abandoned (`OFFSET_ABANDONED`). The offset is no longer stored (`OFFSET_TRIMMED`).
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.OFFSET_ABANDONED:
-      description: The offset is of a history that a restore has abandoned (`OFFSET_ABANDONED`).
+      description: The offset is of events that a restore has abandoned (`OFFSET_ABANDONED`).
       content:
         application/problem+json:
           schema:
@@ -7602,7 +7602,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.WAIT_TIMEOUT.WAIT_FAILED:
-      description: The group has not finished in time (`WAIT_TIMEOUT`). The group has given up or lost a message (`WAIT_FAILED`).
+      description: The group has not acknowledged everything in time (`WAIT_TIMEOUT`). The group has given up or lost a message (`WAIT_FAILED`).
       content:
         application/problem+json:
           schema:
@@ -7620,7 +7620,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED:
-      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents or another timer have this name (`DOCUMENTS_CONFLICT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents or another timer have this name (`DOCUMENTS_CONFLICT`). The cluster's upgrade is not finalized (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -7674,7 +7674,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.UPGRADE_UNFINISHED:
-      description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      description: The cluster's upgrade is not finalized (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -7704,13 +7704,13 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.GROUP_EXISTS.GROUP_LIMIT.MASTER_KEY.UPGRADE_UNFINISHED:
-      description: A different group has this name (`GROUP_EXISTS`). There are too many groups or webhooks (`GROUP_LIMIT`). The master key is missing or not the same on all nodes (`MASTER_KEY`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      description: A different group has this name (`GROUP_EXISTS`). There are too many groups or webhooks (`GROUP_LIMIT`). The master key is missing or not the same on all nodes (`MASTER_KEY`). The cluster's upgrade is not finalized (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.GROUP_CHANGED.MASTER_KEY.UPGRADE_UNFINISHED:
-      description: The group was changed meanwhile (`GROUP_CHANGED`). The master key is missing or not the same on all nodes (`MASTER_KEY`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      description: The group was changed meanwhile (`GROUP_CHANGED`). The master key is missing or not the same on all nodes (`MASTER_KEY`). The cluster's upgrade is not finalized (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -7722,7 +7722,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.GROUP_EXISTS.SOURCE_CONFLICT.UPGRADE_UNFINISHED:
-      description: A different group has this name (`GROUP_EXISTS`). The state of the source does not allow this (`SOURCE_CONFLICT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      description: A different group has this name (`GROUP_EXISTS`). The state of the source does not allow this (`SOURCE_CONFLICT`). The cluster's upgrade is not finalized (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -7752,13 +7752,13 @@ components:
           schema:
             $ref: "#/components/schemas/SequinProblem"
     SequinProblem.UNAUTHENTICATED:
-      description: A valid key is needed.
+      description: A valid API key is needed.
       content:
         application/json:
           schema:
             $ref: "#/components/schemas/SequinProblem"
     SequinProblem.FORBIDDEN:
-      description: The key lacks the scope.
+      description: The API key lacks the scope.
       content:
         application/json:
           schema:
@@ -7871,7 +7871,7 @@ components:
           type:
           - number
           - "null"
-          description: In the last step of five seconds. It is null until the leader has finished one.
+          description: In the last step of five seconds. It is null until the leader has measured one.
         last_receive_at:
           type:
           - string
@@ -7885,7 +7885,7 @@ components:
           enum:
           - max_rate
           - max_in_flight
-          description: "The setting that holds messages back, if it has made a receive wait in the last half minute."
+          description: "The setting that delays messages, if it has made a receive wait in the last half minute."
       required:
       - since
       - delivered
@@ -8195,10 +8195,10 @@ components:
           description: The status of the response. A change that was allowed can still have failed.
         key:
           type: string
-          description: The id of the key. Empty if there never was such a key.
+          description: The id of the API key. Empty if there never was such a key.
         key_revoked:
           type: boolean
-          description: Present and true if the key of a denied request had been revoked.
+          description: Present and true if the API key of a denied request had been revoked.
         operation:
           type: string
           description: "The operation, as in the label `route` of the metrics."
@@ -8223,7 +8223,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - at
       - node
@@ -8353,7 +8353,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - id
       - source
@@ -8413,10 +8413,10 @@ components:
           type:
           - string
           - "null"
-          description: Null if its history had no id.
+          description: "Its history ID, or null if the cluster had none."
         own:
           type: boolean
-          description: It is of this cluster's history.
+          description: It has this cluster's history ID.
         early:
           type: boolean
           description: It was made so that a slot can advance.
@@ -8467,12 +8467,12 @@ components:
           type:
           - string
           - "null"
-          description: "Why no backups are made until an operator acts: `foreign` if those in the target are of another history, and `missing` if the newest one has vanished."
+          description: "Why no backups are made until an operator acts: `foreign` if those in the target have another history ID, and `missing` if the newest one has vanished."
         history:
           type:
           - string
           - "null"
-          description: The id of this cluster's history.
+          description: This cluster's history ID.
         backups:
           type: array
           items:
@@ -8566,7 +8566,7 @@ components:
         feature_level:
           type: integer
           format: int32
-          description: "The level that all members support. If a node has a higher one, an upgrade is not finished."
+          description: "The level that all members support. If a node has a higher one, an upgrade is not finalized."
         may_fail:
           type: integer
           format: int32
@@ -8621,7 +8621,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Ancestor"
-          description: "The histories from which it was restored, its parent first."
+          description: "The history IDs from which it was restored, its parent first."
       required:
       - id
       - origin
@@ -8815,7 +8815,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - table
       - state
@@ -9093,7 +9093,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - dead_letter
       - offset
@@ -9165,7 +9165,7 @@ components:
             type: string
           minItems: 0
           maxItems: 1600
-          description: "Columns of the main table, beside its key."
+          description: "Columns of the main table, beside its primary key."
         with:
           type: array
           items:
@@ -9195,7 +9195,7 @@ components:
         done:
           type: integer
           format: int64
-          description: The documents that unfinished builds and large changes have read.
+          description: The documents that running builds and large changes have read.
         estimated:
           type: integer
           format: int64
@@ -9210,7 +9210,7 @@ components:
           type: array
           items:
             type: string
-          description: "The keys of the first documents that are too large for an event, each as the text of a JSON object."
+          description: "The primary keys of the first documents that are too large for an event, each as the text of a JSON object."
         warnings:
           type: array
           items:
@@ -9225,7 +9225,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - name
       - stream
@@ -9347,7 +9347,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         queue:
           $ref: "#/components/schemas/QueueSettings"
         created_at:
@@ -9394,7 +9394,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         state:
           type: string
           enum:
@@ -9410,7 +9410,7 @@ components:
         floor:
           type: string
           pattern: "^[0-9]{16,19}$"
-          description: The low watermark. The group has finished all events below it.
+          description: The low watermark. The group needs no event below it any more.
         scan:
           type: string
           pattern: "^[0-9]{16,19}$"
@@ -9434,7 +9434,7 @@ components:
         parked:
           type: integer
           format: int64
-          description: "The keys whose messages wait for an earlier one. At 120,000 the group stops reading."
+          description: "The rows whose messages wait for an earlier one. At 120,000 the group stops reading."
         dying:
           type: integer
           format: int64
@@ -9455,7 +9455,7 @@ components:
         lost_at_most:
           type: integer
           format: int64
-          description: An upper bound of the messages that retention deleted before the group had finished them.
+          description: An upper bound of the messages that retention deleted before the group had acknowledged them.
         last_lost_at:
           type:
           - string
@@ -9564,7 +9564,7 @@ components:
           enum:
           - hold
           - skip
-          description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert."
+          description: "Whether a late row waits until you fire or dismiss it, or is skipped without an alert."
         accept:
           type: array
           items:
@@ -9590,7 +9590,7 @@ components:
             type: string
           minItems: 0
           maxItems: 1600
-          description: "Columns of the main table, beside its key."
+          description: "Columns of the main table, beside its primary key."
         with:
           type: array
           items:
@@ -9617,12 +9617,12 @@ components:
         held:
           type: integer
           format: int64
-          description: How many rows are held back by `max_overdue`.
+          description: How many late rows wait because of `max_overdue`.
         held_keys:
           type: array
           items:
             type: string
-          description: "The keys of up to ten of them, such as `id=42`."
+          description: "The primary keys of up to ten of them, such as `id=42`."
         problem:
           type: string
           description: Why it cannot fire.
@@ -9630,7 +9630,7 @@ components:
           type: array
           items:
             type: string
-          description: "The keys of the first rows that are too large for an event, each as the text of a JSON object."
+          description: "The primary keys of the first rows that are too large for an event, each as the text of a JSON object."
         overdue:
           type: integer
           format: int64
@@ -9649,7 +9649,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - name
       - stream
@@ -9865,7 +9865,7 @@ components:
           items:
             type: string
           maxItems: 32
-          description: "A text for each column of the root's key. By default, the first document is shown."
+          description: "A text for each column of the root's primary key. By default, the first document is shown."
       additionalProperties: false
     DocumentPreview:
       type: object
@@ -9897,7 +9897,7 @@ components:
             type: string
           minItems: 0
           maxItems: 1600
-          description: "Columns of the main table, beside its key."
+          description: "Columns of the main table, beside its primary key."
         with:
           type: array
           items:
@@ -10203,7 +10203,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
     FilterMatch:
       type: object
       properties:
@@ -10241,7 +10241,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - kind
       - detail
@@ -10502,7 +10502,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         queue:
           $ref: "#/components/schemas/QueueSettings"
         created_at:
@@ -10549,7 +10549,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         state:
           type: string
           enum:
@@ -10565,7 +10565,7 @@ components:
         floor:
           type: string
           pattern: "^[0-9]{16,19}$"
-          description: The low watermark. The group has finished all events below it.
+          description: The low watermark. The group needs no event below it any more.
         scan:
           type: string
           pattern: "^[0-9]{16,19}$"
@@ -10589,7 +10589,7 @@ components:
         parked:
           type: integer
           format: int64
-          description: "The keys whose messages wait for an earlier one. At 120,000 the group stops reading."
+          description: "The rows whose messages wait for an earlier one. At 120,000 the group stops reading."
         dying:
           type: integer
           format: int64
@@ -10610,7 +10610,7 @@ components:
         lost_at_most:
           type: integer
           format: int64
-          description: An upper bound of the messages that retention deleted before the group had finished them.
+          description: An upper bound of the messages that retention deleted before the group had acknowledged them.
         last_lost_at:
           type:
           - string
@@ -10834,7 +10834,7 @@ components:
           - other_key
           - nothing
           - unknown
-          description: "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the key, an earlier `truncate`, all earlier messages of the `table` if it is a truncate or follows a rename or another migration of the key, `nothing` any more, or an `unknown` message that one request could not find."
+          description: "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the primary key, an earlier `truncate`, all earlier messages of the `table` if it is a truncate or follows a rename or another migration of the key, `nothing` any more, or an `unknown` message that one request could not find."
         blocked_by:
           $ref: "#/components/schemas/Unsettled"
         dead_letter:
@@ -10850,7 +10850,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         last_error:
           type: string
         filter_error:
@@ -10889,7 +10889,7 @@ components:
           - "null"
         key:
           type: string
-          description: "The first 200 bytes of the row's key as JSON, if it has one."
+          description: "The first 200 bytes of the row's primary key as JSON, if it has one."
         attempts:
           type: integer
           format: int32
@@ -10901,7 +10901,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - offset
       - id
@@ -11180,7 +11180,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -11201,10 +11201,10 @@ components:
           description: "The server of the bucket, such as https://s3.eu-west-1.amazonaws.com."
         access_key_id:
           type: string
-          description: "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
+          description: "An access key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
         secret_access_key:
           type: string
-          description: The secret of that key.
+          description: The secret of that access key.
         region:
           type: string
           description: "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1."
@@ -11280,7 +11280,7 @@ components:
             type: string
           minItems: 0
           maxItems: 1600
-          description: "Columns of the main table, beside its key. Default: [], all that are published."
+          description: "Columns of the main table, beside its primary key. Default: [], all that are published."
         with:
           type: array
           items:
@@ -11325,7 +11325,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -11355,7 +11355,7 @@ components:
           description: "The name of the index, or an expression for it. Without it each table has its own index."
         id:
           type: string
-          description: An expression for the id of the document. Without it the row's key is the id.
+          description: An expression for the id of the document. Without it the row's primary key is the id.
         mirror:
           type: boolean
           description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
@@ -11469,10 +11469,10 @@ components:
               description: "The server of the bucket, such as https://s3.eu-west-1.amazonaws.com."
             access_key_id:
               type: string
-              description: "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
+              description: "An access key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
             secret_access_key:
               type: string
-              description: The secret of that key.
+              description: The secret of that access key.
             region:
               type: string
               description: "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1."
@@ -11483,7 +11483,7 @@ components:
         history:
           type: string
           maxLength: 64
-          description: "The beginning of a history's name, if the archive has several."
+          description: "The beginning of a history ID, if the archive has several."
         start:
           $ref: "#/components/schemas/Start"
           description: The first event. The default is `earliest`.
@@ -11518,7 +11518,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -11600,7 +11600,7 @@ components:
           description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
         until:
           $ref: "#/components/schemas/Start"
-          description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
+          description: "The group gets only the events before this position. Until it has acknowledged them, its `retention` is `hold` by default."
         delivery:
           type: string
           enum:
@@ -11638,7 +11638,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -11666,10 +11666,10 @@ components:
           description: "An expression that gives the topic of each event. A constant needs quotes, as in 'orders'."
         key:
           type: string
-          description: "An expression that gives the key of each record, in place of the row's key."
+          description: "An expression that gives the message key of each record, in place of the row's primary key."
         tombstones:
           type: boolean
-          description: "Whether a deleted or changed key gets a record without a value. Default: true."
+          description: "Whether a deleted or changed primary key gets a record without a value. Default: true."
         truncate:
           type: boolean
           description: "Whether a truncate is written, to each partition of its topic. Default: false."
@@ -11688,7 +11688,7 @@ components:
           description: "The replicas of a topic that the sink creates. Default: 0, the broker's default."
         compact:
           type: boolean
-          description: "Whether a topic that the sink creates is compacted, if its first record has a key. Default: false."
+          description: "Whether a topic that the sink creates is compacted, if its first record has a message key. Default: false."
         compression:
           type: string
           enum:
@@ -11703,7 +11703,7 @@ components:
           - preferred
           - required
           - never
-          description: "Whether the sink writes in transactions that hold its position. With preferred it does so as far as Kafka allows. Default: preferred."
+          description: "Whether the sink writes in transactions that include its position. With preferred it does so as far as Kafka allows. Default: preferred."
         transactional_id:
           type: string
           description: "No other producer may use this id. Without this, it is penstock-CLUSTER-SINK."
@@ -11718,7 +11718,7 @@ components:
           description: "The client's certificate, followed by its intermediates."
         tls_key:
           type: string
-          description: "The key of the client's certificate, in PKCS #8 and not encrypted."
+          description: "The private key of the client's certificate, in PKCS #8 and not encrypted."
         sasl:
           type: string
           enum:
@@ -11833,7 +11833,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -11857,7 +11857,7 @@ components:
           description: "The name of the index, or an expression for it. Without it each table has its own index."
         id:
           type: string
-          description: An expression for the id of the document. Without it the row's key is the id.
+          description: An expression for the id of the document. Without it the row's primary key is the id.
         mirror:
           type: boolean
           description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
@@ -11981,7 +11981,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -12032,7 +12032,7 @@ components:
           description: "The client's certificate, followed by its intermediates."
         tls_key:
           type: string
-          description: "The key of the client's certificate, in PKCS #8 and not encrypted."
+          description: "The private key of the client's certificate, in PKCS #8 and not encrypted."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -12128,7 +12128,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -12158,7 +12158,7 @@ components:
           description: "The name of the index, or an expression for it. Without it each table has its own index."
         id:
           type: string
-          description: An expression for the id of the document. Without it the row's key is the id.
+          description: An expression for the id of the document. Without it the row's primary key is the id.
         mirror:
           type: boolean
           description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
@@ -12282,7 +12282,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -12442,7 +12442,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -12490,7 +12490,7 @@ components:
           description: "The client's certificate, followed by its intermediates."
         tls_key:
           type: string
-          description: "The key of the client's certificate, in PKCS #8 and not encrypted."
+          description: "The private key of the client's certificate, in PKCS #8 and not encrypted."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -12586,7 +12586,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -12613,13 +12613,13 @@ components:
           enum:
           - stream
           - cache
-          description: "Whether each change is added to a stream, or each row is kept as JSON under a key of its own. Default: stream."
+          description: "Whether each change is added to a stream, or each row is kept as JSON under a Redis key of its own. Default: stream."
         prefix:
           type: string
-          description: "A table has the stream PREFIX:SCHEMA.TABLE, and a row the key PREFIX:SCHEMA.TABLE:KEY. Without this, the prefix is the name of the sink."
+          description: "A table has the stream PREFIX:SCHEMA.TABLE, and a row the Redis key PREFIX:SCHEMA.TABLE:KEY. Without this, the prefix is the name of the sink."
         key:
           type: string
-          description: "The key of one stream for all events, or an expression for the key of each event's stream or of each row."
+          description: "The Redis key of one stream for all events, or an expression for the key of each event's stream or of each row."
         max_length:
           type: integer
           minimum: 0
@@ -12630,7 +12630,7 @@ components:
           description: "Whether each member of a message is a field of the stream's entry, in place of the field body. Default: false."
         ttl:
           $ref: "#/components/schemas/DurationInput"
-          description: "A key of the cache expires this long after its last change. Default: 0s, never."
+          description: "A row of the cache expires this long after its last change. Default: 0s, never."
         replicas:
           type: integer
           minimum: 0
@@ -12672,7 +12672,7 @@ components:
           description: "The client's certificate, followed by its intermediates."
         tls_key:
           type: string
-          description: "The key of the client's certificate, in PKCS #8 and not encrypted."
+          description: "The private key of the client's certificate, in PKCS #8 and not encrypted."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -12808,7 +12808,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -12826,10 +12826,10 @@ components:
           description: The ARN of the topic. That of a FIFO topic ends with .fifo.
         access_key_id:
           type: string
-          description: "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
+          description: "An access key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
         secret_access_key:
           type: string
-          description: The secret of that key.
+          description: The secret of that access key.
         region:
           type: string
           description: "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1."
@@ -12934,7 +12934,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -12952,10 +12952,10 @@ components:
           description: The URL of the queue. That of a FIFO queue ends with .fifo.
         access_key_id:
           type: string
-          description: "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
+          description: "An access key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
         secret_access_key:
           type: string
-          description: The secret of that key.
+          description: The secret of that access key.
         region:
           type: string
           description: "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1."
@@ -13065,7 +13065,7 @@ components:
           enum:
           - hold
           - skip
-          description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Default: hold."
+          description: "Whether a late row waits until you fire or dismiss it, or is skipped without an alert. Default: hold."
         accept:
           type: array
           items:
@@ -13091,7 +13091,7 @@ components:
             type: string
           minItems: 0
           maxItems: 1600
-          description: "Columns of the main table, beside its key. Default: [], all that are published."
+          description: "Columns of the main table, beside its primary key. Default: [], all that are published."
         with:
           type: array
           items:
@@ -13132,7 +13132,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -13156,7 +13156,7 @@ components:
           description: "The name of the index, or an expression for it. Without it each table has its own index."
         id:
           type: string
-          description: An expression for the id of the document. Without it the row's key is the id.
+          description: An expression for the id of the document. Without it the row's primary key is the id.
         mirror:
           type: boolean
           description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
@@ -13275,7 +13275,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -13456,7 +13456,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
           description: The events that it gets.
@@ -13513,7 +13513,7 @@ components:
           description: "URL of an HTTP proxy, or none. Without this, webhooks.proxy of the nodes applies."
         client_certificate:
           type: string
-          description: "Certificate, intermediates and key in one PEM text, for an endpoint that requires mutual TLS."
+          description: "Certificate, intermediates and private key in one PEM text, for an endpoint that requires mutual TLS."
         path:
           type: string
           description: "Expression for a path that is appended to the URL, such as '/orders/' + record.id. Default: '', the URL as it is."
@@ -13706,7 +13706,7 @@ components:
       properties:
         key_hash:
           type: string
-          description: "In a group that hides columns, it tells nothing about the key."
+          description: "In a group that hides columns, it tells nothing about the primary key."
         table:
           type:
           - string
@@ -13719,7 +13719,7 @@ components:
           type:
           - string
           - "null"
-          description: "Null, and without `event`, if the event at `offset` has another key."
+          description: "Null, and without `event`, if the event at `offset` has another primary key."
         why:
           type: string
           enum:
@@ -13729,7 +13729,7 @@ components:
           - other_key
           - nothing
           - unknown
-          description: "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the key, an earlier `truncate`, all earlier messages of the `table` if it is a truncate or follows a rename or another migration of the key, `nothing` any more, or an `unknown` message that one request could not find."
+          description: "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the primary key, an earlier `truncate`, all earlier messages of the `table` if it is a truncate or follows a rename or another migration of the key, `nothing` any more, or an `unknown` message that one request could not find."
         blocked_by:
           $ref: "#/components/schemas/Unsettled"
         event:
@@ -13738,7 +13738,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - key_hash
       - table
@@ -13762,7 +13762,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - parked
       - next
@@ -13773,7 +13773,7 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: The text of each column of the key.
+          description: The text of each column of the primary key.
         due_at:
           type: string
           format: date-time
@@ -13843,7 +13843,7 @@ components:
             type: string
           minItems: 0
           maxItems: 1600
-          description: "Columns of the main table, beside its key. Default: [], all that are published."
+          description: "Columns of the main table, beside its primary key. Default: [], all that are published."
         with:
           type: array
           items:
@@ -13856,7 +13856,7 @@ components:
           items:
             type: string
           maxItems: 32
-          description: "A text for each column of the root's key. By default, the first document is shown."
+          description: "A text for each column of the root's primary key. By default, the first document is shown."
       required:
       - root
       additionalProperties: false
@@ -14021,7 +14021,7 @@ components:
           description: "The response ends before the first message with a higher `delivery_count`, unless the leader cannot release that message. It needs a `visibility_timeout` above 0."
         withhold_only_expired:
           type: boolean
-          description: Whether `max_delivery_count` holds only for messages of which a lease has run out. The default is `false`.
+          description: Whether `max_delivery_count` applies only to messages of which a lease has run out. The default is `false`.
       additionalProperties: false
     ReceivedMessages:
       type: object
@@ -14067,7 +14067,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - rows
       - estimated_rows
@@ -14568,7 +14568,7 @@ components:
           description: The table or the index of the destination.
         key:
           type: string
-          description: "The key of the row, the id of a surplus document, or the first values of a row without a key."
+          description: "The primary key of the row, the id of a surplus document, or the first values of a row without a key."
         columns:
           type: array
           items:
@@ -14605,7 +14605,7 @@ components:
           items:
             type: object
             additionalProperties: true
-          description: "The keys of other rows that differ only in case, padding or zeros."
+          description: "The primary keys of other rows that differ only in case, padding or zeros."
         next:
           type:
           - string
@@ -14629,7 +14629,7 @@ components:
         previous_key:
           type: object
           additionalProperties: true
-          description: Only if this update has changed the key. The history follows the row.
+          description: Only if this update has changed the primary key. The history follows the row.
         differences:
           type: array
           items:
@@ -15150,7 +15150,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         secret:
           type: string
           description: "The signing secret of a webhook, if this request has made it."
@@ -15220,7 +15220,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         failure:
           type:
           - string
@@ -15467,7 +15467,7 @@ components:
           description: The state of each table of the copy.
         reconciling:
           $ref: "#/components/schemas/Reconciling"
-          description: How far the sink is with the tables that are stale or filling.
+          description: How far the sink is with the tables that are `stale` or `filling`.
       required:
       - obstacle
       - equal_at
@@ -15496,7 +15496,7 @@ components:
       properties:
         offset:
           $ref: "#/components/schemas/OffsetInput"
-          description: Skips only if the sink is held at this offset.
+          description: Skips only if the sink has stopped at this offset.
         transaction:
           type: boolean
           description: Also skips all events of its transaction that are not written yet. The default is `false`.
@@ -15692,7 +15692,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         warnings:
           type: array
           items:
@@ -16299,7 +16299,7 @@ components:
             items:
               type: string
             maxItems: 16
-          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+          description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         last:
           type: integer
           format: int32
@@ -16351,7 +16351,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - ok
       - failure
@@ -16424,7 +16424,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         matches:
           type: array
           items:
@@ -16493,7 +16493,7 @@ components:
           - hold
           - skip
           - null
-          description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Null restores the default."
+          description: "Whether a late row waits until you fire or dismiss it, or is skipped without an alert. Null restores the default."
         accept:
           type:
           - array
@@ -16521,7 +16521,7 @@ components:
             type: string
           minItems: 0
           maxItems: 1600
-          description: "Columns of the main table, beside its key."
+          description: "Columns of the main table, beside its primary key."
         with:
           type: array
           items:
@@ -16587,7 +16587,7 @@ components:
           enum:
           - hold
           - skip
-          description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Default: hold."
+          description: "Whether a late row waits until you fire or dismiss it, or is skipped without an alert. Default: hold."
         accept:
           type: array
           items:
@@ -16613,7 +16613,7 @@ components:
             type: string
           minItems: 0
           maxItems: 1600
-          description: "Columns of the main table, beside its key. Default: [], all that are published."
+          description: "Columns of the main table, beside its primary key. Default: [], all that are published."
         with:
           type: array
           items:
@@ -16827,7 +16827,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
     TransformError:
       type: object
       description: "Only if a reader's filter or transform has failed on the event. The action is then `error`, and the record is null."
@@ -17005,7 +17005,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - offset
       - id
@@ -17180,7 +17180,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
       required:
       - number
       - state
@@ -17230,7 +17230,7 @@ components:
         offset:
           type: string
           pattern: "^[0-9]{16,19}$"
-          description: The group has finished all events below this offset.
+          description: The group needs no event below this offset any more.
         warnings:
           type: array
           items:
@@ -17413,7 +17413,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         secret:
           type: string
           description: "The signing secret of a webhook, if this request has made it."
@@ -17488,7 +17488,7 @@ components:
           type: array
           items:
             type: string
-          description: The members that the key may not see. Missing if there are none.
+          description: The members that the API key may not see. Missing if there are none.
         failure:
           type:
           - string

@@ -36,7 +36,7 @@ const settingOptions = (settings) => ({
 
 /** @param {Api.NewConsumer} consumer */
 const consumerOptions = (consumer) => ({
-    'stream': consumer.stream, ...settingOptions(consumer), 'start': consumer.start, 'ordering': consumer.ordering,
+    'stream': consumer.stream, ...settingOptions(consumer), 'at': consumer.start, 'ordering': consumer.ordering,
     'backfill': consumer.backfill, 'exclusive-backfill': consumer.exclusive_backfill, 'paced-backfill': consumer.paced_backfill,
     'pulse': consumer.delivery === 'pulse',
 });

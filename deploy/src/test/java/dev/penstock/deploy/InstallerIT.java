@@ -115,7 +115,7 @@ class InstallerIT {
             rm bin/curl                                              | curl or wget is needed
             rm bin/shasum                                            | sha256sum or shasum is needed
             rm bin/tar                                               | tar is needed
-            echo echo riscv64 > bin/uname                            | there is no archive for
+            echo echo riscv64 > bin/uname                            | there is no tarball for
             echo "echo musl libc; exit 1" > bin/ldd; chmod +x bin/ldd | needs glibc
             """)
     void shouldSayWhatIsWrongAndLeaveNothingBehind(String fault, String message) throws Exception {

@@ -24,7 +24,7 @@ public record S3Settings(
                 doc = "A key for this bucket alone. Without it the credentials come from `aws`.")
         Optional<String> accessKeyId,
 
-        @ConfigKey(key = "secret_access_key", doc = "The secret of that key.", inlineSecret = true)
+        @ConfigKey(key = "secret_access_key", doc = "The secret of that access key.", inlineSecret = true)
         Optional<Secret> secretAccessKey,
 
         @ConfigKey(key = "session_token", doc = "If that key is temporary.", inlineSecret = true)

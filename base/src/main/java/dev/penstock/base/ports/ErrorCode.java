@@ -12,8 +12,8 @@ public enum ErrorCode {
     INVALID_RECEIPT(400, "Not a receipt of this group"),
     RISK_NOT_ACCEPTED(400, "The reader would get a wrong result"),
     OFFSET_OUT_OF_RANGE(400, "The offset is outside the stream"),
-    UNAUTHENTICATED(401, "A valid key is needed"),
-    FORBIDDEN(403, "The key lacks the scope"),
+    UNAUTHENTICATED(401, "A valid API key is needed"),
+    FORBIDDEN(403, "The API key lacks the scope"),
     NOT_FOUND(404, "Not found"),
     UNKNOWN_GROUP(404, "No such group"),
     UNKNOWN_STREAM(404, "No such stream"),
@@ -44,13 +44,13 @@ public enum ErrorCode {
     /** The leader has no master key, or another than the keys there are. */
     MASTER_KEY(409, "The master key is missing or not the same on all nodes"),
     /** Some member runs, or may come back with, an older version. Nothing was applied. */
-    UPGRADE_UNFINISHED(409, "The cluster's upgrade is not finished"),
+    UPGRADE_UNFINISHED(409, "The cluster's upgrade is not finalized"),
     MEMBER_CHANGE_REFUSED(409, "The members cannot be changed in this way"),
     MEMBER_CHANGE_RUNNING(409, "Another change of members is running"),
     /** Not 408 or 504, which clients and proxies would repeat by themselves. */
-    WAIT_TIMEOUT(409, "The group has not finished in time"),
+    WAIT_TIMEOUT(409, "The group has not acknowledged everything in time"),
     WAIT_FAILED(409, "The group has given up or lost a message"),
-    OFFSET_ABANDONED(410, "The offset is of a history that a restore has abandoned"),
+    OFFSET_ABANDONED(410, "The offset is of events that a restore has abandoned"),
     OFFSET_TRIMMED(410, "The offset is no longer stored"),
     PRECONDITION_FAILED(412, "The condition of the request is false"),
     BODY_TOO_LARGE(413, "The body is too large"),

@@ -63,8 +63,10 @@ final class FillCommands {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "TARGET",
-                description = "A directory that the nodes can read, or s3://BUCKET/PREFIX. The cluster gets the key in "
-                        + BackupTargetOptions.KEY_ID + " and " + BackupTargetOptions.SECRET + ", if these are set.")
+                description =
+                        "A directory that the nodes can read, or s3://BUCKET/PREFIX. The cluster gets the access key in "
+                                + BackupTargetOptions.KEY_ID + " and " + BackupTargetOptions.SECRET
+                                + ", if these are set.")
         private @Nullable String target;
 
         @Option(

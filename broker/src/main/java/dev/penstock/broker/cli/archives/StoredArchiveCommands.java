@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
 final class StoredArchiveCommands {
 
     static final String HISTORY =
-            "The beginning of a history's name. It is needed if a restored cluster has added to the archive.";
+            "The beginning of a history ID. It is needed if a restored cluster has added to the archive.";
 
     private StoredArchiveCommands() {}
 

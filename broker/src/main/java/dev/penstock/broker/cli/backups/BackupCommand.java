@@ -57,7 +57,7 @@ public final class BackupCommand extends ParentCommand {
 
         @Option(
                 names = "--start-over",
-                description = "Make it although the target's backups with this cluster's id are of another history.")
+                description = "Make it although the target's backups with this cluster's id have another history ID.")
         private boolean startsOver;
 
         @Override
@@ -156,7 +156,7 @@ public final class BackupCommand extends ParentCommand {
             name = "start-over",
             description = {
                 "Lets scheduled backups go on without the earlier ones.",
-                "Use it if the cluster started empty on purpose, or if its backups are gone for good. It deletes no backup of another history."
+                "Use it if the cluster started empty on purpose, or if its backups are gone for good. It deletes no backup with another history ID."
             },
             footer = {"", "Example: penstock backup start-over --yes"})
     static final class StartOver extends ClientCommand implements Runnable {

@@ -42,7 +42,7 @@ public final class BackupTargetOptions {
             paramLabel = "TARGET",
             description =
                     "A directory of this machine, or s3://BUCKET/PREFIX. A bucket needs --config, or the variables "
-                            + KEY_ID + " and " + SECRET + ", with " + TOKEN + " for a temporary key. " + PROXY
+                            + KEY_ID + " and " + SECRET + ", with " + TOKEN + " for a temporary access key. " + PROXY
                             + " can name a proxy.")
     private String target = "";
 

@@ -202,7 +202,7 @@ final class StoredBackupCommands {
                 names = "--keep",
                 paramLabel = "N",
                 required = true,
-                description = "How many of its newest backups each history of a cluster keeps.")
+                description = "How many of the newest backups are kept for each history ID.")
         private int keep;
 
         @Option(
@@ -214,7 +214,7 @@ final class StoredBackupCommands {
         @Option(
                 names = "--history",
                 paramLabel = "ID",
-                description = "Delete only backups of this history, as the list shows it.")
+                description = "Delete only backups with this history ID, as the list shows it.")
         private @Nullable String history;
 
         @Mixin

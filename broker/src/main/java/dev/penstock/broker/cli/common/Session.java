@@ -59,11 +59,14 @@ public final class Session {
                 names = "--token",
                 paramLabel = "ID.SECRET",
                 description =
-                        "Key. Other users of this machine can see it while the command runs: prefer --token-file or"
+                        "API key. Other users of this machine can see it while the command runs: prefer --token-file or"
                                 + " PENSTOCK_TOKEN. Default: PENSTOCK_TOKEN, else the key of a running demo.")
         private String token = "";
 
-        @Option(names = "--token-file", paramLabel = "FILE", description = "File with the key; '-' is standard input.")
+        @Option(
+                names = "--token-file",
+                paramLabel = "FILE",
+                description = "File with the API key; '-' is standard input.")
         private @Nullable Path tokenFile;
 
         /** Standard input can be read only once. */

@@ -78,7 +78,7 @@ public final class DeadLettersCommand extends ParentCommand {
                 description = "Maximum number of dead letters. Default: ${DEFAULT-VALUE}.")
         private int limit = 100;
 
-        @Option(names = "--events", description = "Show the keys of the events, with -o json the whole events.")
+        @Option(names = "--events", description = "Show the primary keys of the events, with -o json the whole events.")
         private boolean events;
 
         @Option(names = "--newest-first", description = "List from new to old.")

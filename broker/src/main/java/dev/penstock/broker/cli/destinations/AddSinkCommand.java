@@ -35,7 +35,10 @@ import picocli.CommandLine.Spec;
         aliases = "create",
         synopsisSubcommandLabel = "TYPE",
         commandListHeading = "Types:%n",
-        description = "Tests a destination, and creates a sink that writes to it.")
+        description = {
+            "Tests a destination, and creates a sink that writes to it.",
+            "Without --at or --after an archive begins with the earliest event, and any other sink with the next one."
+        })
 final class AddSinkCommand extends ParentCommand {
 
     private static final List<String> FILTER_OPTIONS = List.of("--table", "--action", "--where");

@@ -126,14 +126,14 @@ public final class SinksCommand extends ParentCommand {
 
     @Command(
             name = "skip",
-            description = "Leaves out the event at which a sink is held. The destination then lacks it.",
+            description = "Leaves out the event at which a sink has stopped. The destination then lacks it.",
             footer = {"", "Example: penstock sinks skip orders --offset 4711"})
     static final class Skip extends SharedCommands.OfOne implements Runnable {
 
         @Option(
                 names = "--offset",
                 paramLabel = "OFFSET",
-                description = "Skip only if the sink is held at this offset.")
+                description = "Skip only if the sink has stopped at this offset.")
         private @Nullable Long offset;
 
         @Option(

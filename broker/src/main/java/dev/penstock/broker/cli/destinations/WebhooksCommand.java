@@ -57,7 +57,10 @@ public final class WebhooksCommand extends ParentCommand {
     @Command(
             name = "add",
             aliases = "create",
-            description = "Creates a group whose messages are sent to an endpoint, and shows the signing secret once.",
+            description = {
+                "Creates a group whose messages are sent to an endpoint, and shows the signing secret once.",
+                "Without --at or --after it gets only new events."
+            },
             footer = {"", "Example: penstock webhooks add orders https://example.com/hook --table public.orders"})
     static final class Add extends ClientCommand implements Runnable {
 

@@ -43,17 +43,22 @@ public final class DevCommand implements Callable<Integer> {
     boolean showsVersion;
 
     @Option(
-            names = {"--database-url", "--postgres-url"},
+            names = "--database-url",
             paramLabel = "URL",
             description = "Your database, with user and password. Default: an empty, embedded Postgres.")
     private @Nullable String databaseUrl;
+
+    @Option(names = "--postgres-url", hidden = true, description = "Another name for --database-url.")
+    void setDatabaseUrl(String url) {
+        databaseUrl = url;
+    }
 
     @Option(
             names = "--table",
             paramLabel = "SCHEMA.TABLE",
             split = ",",
             description =
-                    "Table of your database to capture. May be repeated. Default: those of the source in --apply, else all that have a key.")
+                    "Table of your database to capture. May be repeated. Default: those of the source in --apply, else all that have a primary key.")
     private List<String> tables = List.of();
 
     @Mixin
@@ -72,7 +77,7 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--env-file",
             paramLabel = "FILE",
-            description = "When ready, write URLs and key to this new file, as environment variables.")
+            description = "When ready, write URLs and API key to this new file, as environment variables.")
     private @Nullable Path envFile;
 
     @Option(

@@ -102,7 +102,7 @@ public final class DocumentsCommand extends ParentCommand {
             int exitCode = print(added);
             session.err()
                     .println("next: penstock groups create GROUP" + (stream == null ? "" : " --stream " + stream)
-                            + " --table " + added.table() + " --start earliest");
+                            + " --table " + added.table() + " --at earliest");
             return exitCode;
         }
     }
@@ -116,7 +116,7 @@ public final class DocumentsCommand extends ParentCommand {
             },
             footer = {
                 "",
-                "Exit code 1: a check has failed. Exit code 3: no row has the key.",
+                "Exit code 1: a check has failed. Exit code 3: no row has the primary key.",
                 "",
                 "Example: penstock documents preview --root orders --with customers --key 42"
             })
@@ -133,7 +133,8 @@ public final class DocumentsCommand extends ParentCommand {
         @Option(
                 names = "--key",
                 paramLabel = "VALUE",
-                description = "Key of the root's row, repeated for each of its columns. Default: the first row.")
+                description =
+                        "Primary key of the root's row, repeated for each of its columns. Default: the first row.")
         private List<String> key = List.of();
 
         @Override

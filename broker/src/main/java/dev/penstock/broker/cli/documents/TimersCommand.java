@@ -98,7 +98,7 @@ public final class TimersCommand extends ParentCommand {
             int exitCode = printWhenStarted(added);
             session.err()
                     .println("next: penstock groups create GROUP" + (stream == null ? "" : " --stream " + stream)
-                            + " --table " + added.firings() + " --start earliest");
+                            + " --table " + added.firings() + " --at earliest");
             return exitCode;
         }
     }
@@ -191,7 +191,7 @@ public final class TimersCommand extends ParentCommand {
         }
     }
 
-    @Command(name = "fire", description = "Fires the rows that --max-overdue holds back.")
+    @Command(name = "fire", description = "Fires the rows that are later than --max-overdue.")
     static final class Fire extends Named implements Callable<Integer> {
         @Override
         public Integer call() {
@@ -201,7 +201,8 @@ public final class TimersCommand extends ParentCommand {
 
     @Command(
             name = "dismiss",
-            description = "Dismisses the rows that --max-overdue holds back. They never fire for their present times.")
+            description =
+                    "Dismisses the rows that are later than --max-overdue. They never fire for their present times.")
     static final class Dismiss extends Named implements Callable<Integer> {
         @Override
         public Integer call() {

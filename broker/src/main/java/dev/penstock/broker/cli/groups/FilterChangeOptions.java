@@ -25,7 +25,7 @@ public final class FilterChangeOptions {
     }
 
     @Option(
-            names = {"--table", "--set-tables"},
+            names = "--table",
             paramLabel = "SCHEMA.TABLE",
             split = ",",
             description = "Only events of these tables, or of patterns such as public.* or tenant_*.orders."
@@ -33,7 +33,7 @@ public final class FilterChangeOptions {
     private @Nullable List<String> newTables;
 
     @Option(
-            names = {"--action", "--set-actions"},
+            names = "--action",
             paramLabel = "ACTION",
             split = ",",
             description =
@@ -41,7 +41,7 @@ public final class FilterChangeOptions {
     private @Nullable List<String> newActions;
 
     @Option(
-            names = {"--where", "--set-where"},
+            names = "--where",
             paramLabel = "EXPRESSION",
             description = "Only events for which this condition is true. The rest of the filter stays.")
     private @Nullable String newWhere;
@@ -55,6 +55,21 @@ public final class FilterChangeOptions {
 
     @Option(names = "--no-filter", description = "Remove the whole filter.")
     private boolean noFilter;
+
+    @Option(names = "--set-tables", split = ",", hidden = true, description = "Another name for --table.")
+    void setTables(List<String> tables) {
+        newTables = tables;
+    }
+
+    @Option(names = "--set-actions", split = ",", hidden = true, description = "Another name for --action.")
+    void setActions(List<String> actions) {
+        newActions = actions;
+    }
+
+    @Option(names = "--set-where", hidden = true, description = "Another name for --where.")
+    void setWhere(String where) {
+        newWhere = where;
+    }
 
     public boolean isGiven() {
         return changesParts() || noFilter;

@@ -121,7 +121,7 @@ final class GroupInspectCommands {
 
     @Command(
             name = "messages",
-            description = "Lists the unacknowledged messages of a group, or its blocked keys, without leasing them.",
+            description = "Lists the unacknowledged messages of a group, or its blocked rows, without leasing them.",
             footer = {"", "Example: penstock groups messages workers --state blocked"})
     static final class Messages extends ClientCommand.OfGroup implements Runnable {
 
@@ -132,7 +132,7 @@ final class GroupInspectCommands {
                 paramLabel = "STATE",
                 description =
                         "List only messages that are in_flight, delayed, ready or dying; with dead the dead letters, with"
-                                + " blocked the keys that wait in an ordered group. Default: all unacknowledged messages.")
+                                + " blocked the rows that wait in an ordered group. Default: all unacknowledged messages.")
         private @Nullable String state;
 
         @Option(names = "--offset", paramLabel = "OFFSET", description = "First offset to list. Default: the lowest.")
@@ -142,10 +142,10 @@ final class GroupInspectCommands {
                 names = "--limit",
                 paramLabel = "N",
                 defaultValue = "100",
-                description = "Maximum number of messages or keys. Default: ${DEFAULT-VALUE}.")
+                description = "Maximum number of messages or rows. Default: ${DEFAULT-VALUE}.")
         private int limit = 100;
 
-        @Option(names = "--events", description = "Show the keys of the events, with -o json the whole events.")
+        @Option(names = "--events", description = "Show the primary keys of the events, with -o json the whole events.")
         private boolean events;
 
         @Override

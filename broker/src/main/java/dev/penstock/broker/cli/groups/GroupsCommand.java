@@ -56,7 +56,10 @@ public final class GroupsCommand extends ParentCommand {
 
     @Command(
             name = "create",
-            description = "Creates a group. Does nothing if it exists with the same settings.",
+            description = {
+                "Creates a group. Does nothing if it exists with the same settings.",
+                "Without --at or --after it gets only new events."
+            },
             footer = {
                 "",
                 "Example: penstock groups create big --table public.orders --action insert --where 'record.amount > 100'"

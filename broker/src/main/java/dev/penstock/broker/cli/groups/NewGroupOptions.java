@@ -21,10 +21,7 @@ public final class NewGroupOptions {
     @Mixin
     private final StartPositionOption position = new StartPositionOption();
 
-    @Option(
-            names = "--start",
-            paramLabel = "POSITION",
-            description = "Another name for --at. Default: latest, but earliest for an archive.")
+    @Option(names = "--start", paramLabel = "POSITION", hidden = true, description = "Another name for --at.")
     private @Nullable String start;
 
     @Mixin

@@ -41,7 +41,7 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
     @Mixin
     private final StartPositionOption start = new StartPositionOption();
 
-    @Option(names = "--from", paramLabel = "POSITION", description = "Another name for --at.")
+    @Option(names = "--from", paramLabel = "POSITION", hidden = true, description = "Another name for --at.")
     private @Nullable String from;
 
     @Mixin

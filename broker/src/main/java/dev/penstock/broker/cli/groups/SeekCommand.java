@@ -34,6 +34,7 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
     @Option(
             names = {"--to", "--from"},
             paramLabel = "POSITION",
+            hidden = true,
             description = "Other names for --at.")
     private @Nullable String to;
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "States: in_flight, delayed, ready, dying, dead, blocked (by an earlier event of its key), ahead (not"
+            "States: in_flight, delayed, ready, dying, dead, blocked (by an earlier event of its row), ahead (not"
                     + " read yet), not_matched (by the current filter), before_start, settled, unknown.",
             "",
             "Example: penstock trace 01J5BCFR8F8DBJDXAQ5YJPZ6VY"

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "wait",
         description = {
-            "Waits until a group or sink has finished all earlier commits.",
+            "Waits until a group or sink has handled all earlier commits.",
             "The exit code is 6 if the time is over, and 4 if one of the events is a dead letter or lies beyond the group's end."
         },
         footer = {"", "Example: penstock wait --group search --timeout 10s"})

@@ -196,7 +196,7 @@ public final class StatusCommand extends ClientCommand implements Callable<Integ
                     + " penstock status --all");
         }
         if (groups.isEmpty()) {
-            out.println("groups   none; create one: penstock groups create <name> --start earliest");
+            out.println("groups   none; create one: penstock groups create <name> --at earliest");
         }
     }
 }

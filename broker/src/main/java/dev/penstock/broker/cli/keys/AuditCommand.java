@@ -36,10 +36,10 @@ public final class AuditCommand extends ClientCommand implements Runnable {
             description = "Maximum number of entries, up to 1000. Default: ${DEFAULT-VALUE}.")
     private int limit = 100;
 
-    @Option(names = "--key", paramLabel = "ID", description = "Only entries of this key.")
+    @Option(names = "--key", paramLabel = "ID", description = "Only entries of this API key.")
     private String key = "";
 
-    @Option(names = "--administrative", description = "Only changes by keys with the scope admin, without tokens.")
+    @Option(names = "--administrative", description = "Only changes by API keys with the scope admin, without tokens.")
     private boolean administrative;
 
     @Option(

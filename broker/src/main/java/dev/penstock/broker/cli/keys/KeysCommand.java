@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "keys",
         description = {
-            "Creates, lists, rotates and revokes keys of the HTTP API.",
+            "Creates, lists, rotates and revokes API keys.",
             "A key is used as bearer token or as AWS credentials."
         },
         subcommands = {
@@ -55,7 +55,7 @@ public final class KeysCommand extends ParentCommand {
         session.err().println("The secret is shown only this time. Store it in a safe place.");
     }
 
-    @Command(name = "ls", aliases = "list", description = "Lists all keys, including revoked ones.")
+    @Command(name = "ls", aliases = "list", description = "Lists all API keys, including revoked ones.")
     static final class Ls extends ClientCommand implements Runnable {
 
         @Override
@@ -85,7 +85,7 @@ public final class KeysCommand extends ParentCommand {
         }
     }
 
-    @Command(name = "me", description = "Shows the id and the scopes of the key that this command uses.")
+    @Command(name = "me", description = "Shows the id and the scopes of the API key that this command uses.")
     static final class Me extends ClientCommand implements Runnable {
 
         @Override
@@ -102,7 +102,7 @@ public final class KeysCommand extends ParentCommand {
 
     @Command(
             name = "create",
-            description = "Creates a key, and shows its secret once.",
+            description = "Creates an API key, and shows its secret once.",
             footer = {"", "Example: penstock keys create orders-app --scope 'consume:orders-*' --scope read:main"})
     static final class Create extends ClientCommand implements Runnable {
 
@@ -134,7 +134,7 @@ public final class KeysCommand extends ParentCommand {
     @Command(
             name = "rotate",
             description =
-                    "Creates a new secret for a key, and shows it once. The old secret stays valid for --overlap.",
+                    "Creates a new secret for an API key, and shows it once. The old secret stays valid for --overlap.",
             footer = {"", "Example: penstock keys rotate orders-app --overlap 1h"})
     static final class Rotate extends ClientCommand implements Runnable {
 
@@ -168,7 +168,7 @@ public final class KeysCommand extends ParentCommand {
         }
     }
 
-    @Command(name = "revoke", description = "Revokes a key on all nodes. This cannot be undone.")
+    @Command(name = "revoke", description = "Revokes an API key on all nodes. This cannot be undone.")
     static final class Revoke extends ClientCommand implements Runnable {
 
         @Parameters(paramLabel = "ID", description = "Of the key.")

@@ -106,7 +106,7 @@ public final class ClusterCommand extends ClientCommand implements Callable<Inte
     @Command(
             name = "finalize-upgrade",
             description = {
-                "Finishes an upgrade, once all nodes run the new version.",
+                "Finalizes an upgrade, once all nodes run the new version.",
                 "The cluster then uses its new features, and no node can return to the old version."
             })
     static final class FinalizeUpgrade extends ClientCommand implements Runnable {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes the configuration of each node of a new cluster.",
             "Each node gets <dir>/<host>/penstock.yaml and a certificate; with several nodes on one host the directories"
-                    + " are n1, n2 and so on. <dir>/client.env has the administrator's key for the client commands.",
+                    + " are n1, n2 and so on. <dir>/client.env has the administrator's API key for the client commands.",
             "Nodes on other machines use TLS on both ports, with certificates of the cluster's own authority."
         },
         footer = {
@@ -63,8 +63,9 @@ public final class InitCommand implements Callable<Integer> {
             names = "--accept",
             paramLabel = "RISK",
             split = ",",
-            description = "plain_http: nodes on other machines take keys and rows without TLS. Use it only in a private"
-                    + " network.")
+            description =
+                    "plain_http: nodes on other machines take API keys and rows without TLS. Use it only in a private"
+                            + " network.")
     private List<String> accepted = List.of();
 
     @Option(

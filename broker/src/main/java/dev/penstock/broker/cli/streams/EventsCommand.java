@@ -49,7 +49,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
     @Mixin
     private final StartPositionOption position = new StartPositionOption();
 
-    @Option(names = "--offset", paramLabel = "OFFSET", description = "Another name for --at.")
+    @Option(names = "--offset", paramLabel = "OFFSET", hidden = true, description = "Another name for --at.")
     private @Nullable String offset;
 
     @Option(

@@ -129,7 +129,7 @@ public final class StreamsCommand extends ParentCommand {
             name = "retention",
             description = {
                 "Replaces the retention of a stream; without options, shows it.",
-                "With --disk-share only events that every group has acknowledged are deleted, and only when the disks fill."
+                "With --disk-share only events that every group has acknowledged are deleted, and only when the disks are nearly full."
                         + " Events above --time or --bytes are deleted, oldest first, also if groups have not acknowledged"
                         + " them. To delay this for a group: penstock groups update GROUP --retention hold."
             },

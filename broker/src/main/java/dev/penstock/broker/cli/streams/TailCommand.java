@@ -34,7 +34,10 @@ import picocli.CommandLine.Parameters;
 /** Follows a stream. Needs no group, and leases nothing. */
 @Command(
         name = "tail",
-        description = "Prints events as they arrive, up to --until or Ctrl-C.",
+        description = {
+            "Prints events as they arrive, up to --until or Ctrl-C.",
+            "Without --at or --after it prints only new events."
+        },
         footer = {"", "Example: penstock tail --at -15m --table public.orders --where 'record.amount > 100'"})
 public final class TailCommand extends ClientCommand implements Runnable {
 
@@ -49,10 +52,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
     @Mixin
     private final StartPositionOption position = new StartPositionOption();
 
-    @Option(
-            names = "--from",
-            paramLabel = "POSITION",
-            description = "Another name for --at. Default: latest, which prints new events only.")
+    @Option(names = "--from", paramLabel = "POSITION", hidden = true, description = "Another name for --at.")
     private @Nullable String alias;
 
     @Mixin

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "types",
         description = {
             "Prints types for the rows of published tables.",
-            "It asks the cluster, with a key that has the scope read. With a database's URL or --config it asks Postgres itself.",
+            "It asks the cluster, with an API key that has the scope read. With a database's URL or --config it asks Postgres itself.",
             "The types of numbers follow the source's settings: with a URL those of penstock init."
         },
         footer = {

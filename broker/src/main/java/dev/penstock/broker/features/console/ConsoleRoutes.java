@@ -39,7 +39,9 @@ public final class ConsoleRoutes {
                 open("/console", ConsoleRoutes::addSlash),
                 Api.NODE
                         .get("/console/", Access.open())
-                        .named("console", "Get the console, a page that uses this API with the key that you give it.")
+                        .named(
+                                "console",
+                                "Get the console, a page that uses this API with the API key that you give it.")
                         .returns(200, "text/html", String.class, "A page without secrets.")
                         .handleUnbound(exchange -> files.serve(exchange, "index.html")),
                 open("/console/{file}", exchange -> files.serve(exchange, exchange.parameter("file"))),

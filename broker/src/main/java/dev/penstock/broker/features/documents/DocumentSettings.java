@@ -17,7 +17,7 @@ public final class DocumentSettings {
     static final Setting<JsonNode> COLUMNS = Setting.released(
                     "columns",
                     Member.set(0, MAX_COLUMNS, column -> column).withLabel("COLUMN"),
-                    "Columns of the main table, beside its key.")
+                    "Columns of the main table, beside its primary key.")
             .byDefault(Member.array(List.of()), "all that are published")
             .as(Setting.OptionForm.SPLIT)
             .safe();

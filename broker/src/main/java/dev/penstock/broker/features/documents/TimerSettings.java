@@ -72,7 +72,7 @@ public final class TimerSettings {
                     Feature.SKIPPED_LATE_ROWS,
                     "late_rows",
                     ValueType.words(HOLD, SKIP),
-                    "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert.")
+                    "Whether a late row waits until you fire or dismiss it, or is skipped without an alert.")
             .byDefault(HOLD)
             .safe();
 

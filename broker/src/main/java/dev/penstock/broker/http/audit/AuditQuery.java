@@ -16,10 +16,10 @@ import java.util.Optional;
 /** The entries of the audit trail that a request asks for. */
 public record AuditQuery(
         @Default("100") @Range(min = 1, max = 1_000) int limit,
-        @Doc("Return only entries of this key.") Optional<String> key,
+        @Doc("Return only entries of this API key.") Optional<String> key,
         @Words({AuditEntry.ALLOWED, AuditEntry.DENIED}) Optional<String> outcome,
 
-        @Doc("Return only changes by keys with the scope `admin`, without new tokens.") @Default("false")
+        @Doc("Return only changes by API keys with the scope `admin`, without new tokens.") @Default("false")
         boolean administrative,
 
         @Doc("Return only entries from this time on.") Optional<Instant> since,

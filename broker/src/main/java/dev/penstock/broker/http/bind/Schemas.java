@@ -175,7 +175,9 @@ public final class Schemas {
             properties.set(
                     "withheld",
                     arrayOf(type("string"))
-                            .put("description", "The members that the key may not see. Missing if there are none."));
+                            .put(
+                                    "description",
+                                    "The members that the API key may not see. Missing if there are none."));
         }
         return schema;
     }

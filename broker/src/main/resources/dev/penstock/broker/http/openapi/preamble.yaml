@@ -16,7 +16,7 @@ info:
     Every answer to a group operation has the header `penstock-log-index`: the index in the cluster's log at which it was decided. Every 503 and 429 has
     `Retry-After`. A request that got a 503, or no answer, may have been applied: repeat it.
 
-    Every answer to a request with a key has the header `penstock-node`, the id of the node that answers, and `penstock-leader`, that of the leader,
+    Every answer to a request with an API key has the header `penstock-node`, the id of the node that answers, and `penstock-leader`, that of the leader,
     unless the node knows none. A client with the URLs of several nodes can send requests about groups to the leader's, which saves a hop.
   license: { name: Apache-2.0, identifier: Apache-2.0 }
 servers:
@@ -30,7 +30,7 @@ components:
       type: http
       scheme: bearer
       description: |
-        `<id>.<secret>` of a key. The names beside it are the scopes of which the key must have one: `consume` for the group of the
+        `<id>.<secret>` of an API key. The names beside it are the scopes of which the key must have one: `consume` for the group of the
         path, `read` for the stream, `admin` for everything. An AWS signature, version 4, with the same id and secret does as well.
     streamToken:
       type: apiKey

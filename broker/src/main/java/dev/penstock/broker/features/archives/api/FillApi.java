@@ -79,7 +79,7 @@ public record FillApi(FillService fills, ReaderPool readers) {
             @Doc("Where the archive is, instead of `sink`.") @As(Place.class)
             Optional<SettingValues> archive,
 
-            @Doc("The beginning of a history's name, if the archive has several.") @Range(max = 64)
+            @Doc("The beginning of a history ID, if the archive has several.") @Range(max = 64)
             Optional<String> history,
 
             @Doc("The first event.") @Default("earliest") @As(StartPositions.class)
@@ -136,7 +136,7 @@ public record FillApi(FillService fills, ReaderPool readers) {
                 StreamApi.API
                         .get("/v1/fills", Access.monitor())
                         .named("listFills", "List the streams that are filled from archives, with their progress.")
-                        .returns(200, Fills.class, "The fills, finished ones included.")
+                        .returns(200, Fills.class, "The fills, complete ones included.")
                         .handle(call -> readers.read(() -> Reply.ok(new Fills(shown(stream -> true)))))
                         .onLeader(Repeat.SAFE));
     }

@@ -45,12 +45,12 @@ public final class BackupRoutes {
             String failure,
 
             @Safe
-            @Doc("Why no backups are made until an operator acts: `foreign` if those in the target are of another"
-                    + " history, and `missing` if the newest one has vanished.")
+            @Doc(
+                    "Why no backups are made until an operator acts: `foreign` if those in the target have another history ID, and `missing` if the newest one has vanished.")
             @Nullable
             String obstacle,
 
-            @Safe @Doc("The id of this cluster's history.") @Nullable
+            @Safe @Doc("This cluster's history ID.") @Nullable
             String history,
 
             @Safe @Doc("The backups under this cluster's id, the oldest first.")
@@ -61,10 +61,10 @@ public final class BackupRoutes {
     record Backup(
             @Safe String name,
 
-            @Safe @Doc("Null if its history had no id.") @Nullable
+            @Safe @Doc("Its history ID, or null if the cluster had none.") @Nullable
             String history,
 
-            @Safe @Doc("It is of this cluster's history.") boolean own,
+            @Safe @Doc("It has this cluster's history ID.") boolean own,
 
             @Safe @Doc("It was made so that a slot can advance.")
             boolean early,
@@ -100,10 +100,10 @@ public final class BackupRoutes {
             String snapshot,
             @Default("state") @Words({"state", "log"}) String family,
 
-            @Doc("The first key in hexadecimal.") @Default("00")
+            @Doc("The first storage key in hexadecimal.") @Default("00")
             String from,
 
-            @Doc("The key before which the range ends.") @Default("ff")
+            @Doc("The storage key before which the range ends.") @Default("ff")
             String to) {}
 
     private BackupRoutes() {}
@@ -124,8 +124,11 @@ public final class BackupRoutes {
                         .post("/v1/backup/start-over", Access.admin())
                         .named(
                                 "startBackupsOver",
-                                "Let backups and new sources continue although the target has another history, or has lost backups.")
-                        .returns(200, StartedOver.class, "The leader continues, and keeps other histories' backups.")
+                                "Let backups and new sources continue although the target has another history ID, or has lost backups.")
+                        .returns(
+                                200,
+                                StartedOver.class,
+                                "The leader continues, and keeps the backups with other history IDs.")
                         .handle(call -> startOver.get().thenApply(changed -> Reply.ok(new StartedOver(changed)))),
                 Api.NODE
                         .post("/v1/backup/snapshots", Access.admin())

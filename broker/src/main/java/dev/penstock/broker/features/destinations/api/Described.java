@@ -126,7 +126,7 @@ record Described(
             @Safe String action,
             @Safe @Nullable String table,
 
-            @Doc("The first 200 bytes of the row's key as JSON, if it has one.")
+            @Doc("The first 200 bytes of the row's primary key as JSON, if it has one.")
             Optional<String> key,
 
             @Safe @Doc("How often the destination has refused it under the present leader.")

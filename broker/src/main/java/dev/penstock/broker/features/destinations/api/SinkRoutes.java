@@ -48,7 +48,7 @@ public final class SinkRoutes {
     record SinkAttempts(@Safe List<Results.SinkAttempt> attempts) {}
 
     record SkipRequest(
-            @Doc("Skips only if the sink is held at this offset.") @As(Codecs.Offset.class)
+            @Doc("Skips only if the sink has stopped at this offset.") @As(Codecs.Offset.class)
             Optional<Long> offset,
 
             @Doc("Also skips all events of its transaction that are not written yet.") @Default("false")

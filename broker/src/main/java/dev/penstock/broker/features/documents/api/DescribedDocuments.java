@@ -35,7 +35,7 @@ record DescribedDocuments(
         @Doc("The documents are `updating` during a large change, and `waiting` while a problem can pass by itself.")
         State state,
 
-        @Safe @Doc("The documents that unfinished builds and large changes have read.")
+        @Safe @Doc("The documents that running builds and large changes have read.")
         long done,
 
         @Safe @Doc("About how many they have to read in all.")
@@ -46,7 +46,8 @@ record DescribedDocuments(
 
         @Doc("Why the documents are `waiting` or `broken`.") Optional<String> problem,
 
-        @Doc("The keys of the first documents that are too large for an event, each as the text of a JSON object.")
+        @Doc(
+                "The primary keys of the first documents that are too large for an event, each as the text of a JSON object.")
         Optional<List<String>> oversized,
 
         @Doc("What the checks have found, in the response to a change.")

@@ -35,15 +35,15 @@ record DescribedTimer(
         @Safe @Doc("How late a firing can be at the moment.")
         double lagSeconds,
 
-        @Safe @Doc("How many rows are held back by `max_overdue`.")
+        @Safe @Doc("How many late rows wait because of `max_overdue`.")
         long held,
 
-        @Doc("The keys of up to ten of them, such as `id=42`.")
+        @Doc("The primary keys of up to ten of them, such as `id=42`.")
         Optional<List<String>> heldKeys,
 
         @Doc("Why it cannot fire.") Optional<String> problem,
 
-        @Doc("The keys of the first rows that are too large for an event, each as the text of a JSON object.")
+        @Doc("The primary keys of the first rows that are too large for an event, each as the text of a JSON object.")
         Optional<List<String>> oversized,
 
         @Doc("How many rows were overdue, in the response to its creation.")

@@ -88,7 +88,7 @@ public record DocumentApi(DocumentService documents, DefaultStream defaultStream
             @JsonUnwrapped @As(ChangedSettings.class) SettingValues settings) {}
 
     record DocumentKey(
-            @Doc("A text for each column of the root's key. By default, the first document is shown.")
+            @Doc("A text for each column of the root's primary key. By default, the first document is shown.")
             @Default("")
             @Range(max = MAX_KEY_COLUMNS)
             List<String> key) {}

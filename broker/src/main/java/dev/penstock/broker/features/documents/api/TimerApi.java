@@ -78,7 +78,10 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
             @JsonUnwrapped @As(ChangedSettings.class) SettingValues settings) {}
 
     record PendingRow(
-            @Doc("The text of each column of the key.") Map<String, String> key, Instant dueAt) {}
+            @Doc("The text of each column of the primary key.")
+            Map<String, String> key,
+
+            Instant dueAt) {}
 
     record TimerCheck(
             List<DocumentFinding> findings,
@@ -193,13 +196,13 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                 control(
                         "fire",
                         "fireHeldRows",
-                        "Fire the rows that a timer holds back.",
+                        "Fire the late rows of a timer.",
                         Repeat.NEVER,
                         TimerControl::firingHeld),
                 control(
                         "dismiss",
                         "dismissHeldRows",
-                        "Dismiss the rows that a timer holds back, so that they never fire for their present times.",
+                        "Dismiss the late rows of a timer, so that they never fire for their present times.",
                         Repeat.NEVER,
                         TimerControl::dismissingHeld));
     }

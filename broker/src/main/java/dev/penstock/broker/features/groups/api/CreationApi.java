@@ -77,7 +77,7 @@ record CreationApi(
             @JsonUnwrapped @As(Settings.class) SettingValues settings,
 
             @Doc(
-                    "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default.")
+                    "The group gets only the events before this position. Until it has acknowledged them, its `retention` is `hold` by default.")
             @As(StartPositions.class)
             Optional<StartPosition> until,
 

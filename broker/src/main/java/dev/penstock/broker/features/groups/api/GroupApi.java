@@ -112,7 +112,7 @@ record GroupApi(
                                 "/v1/groups",
                                 Access.any("the list leaves out the other groups", Scope.CONSUME)
                                         .orView())
-                        .named("listGroups", "List the groups that the key may consume.")
+                        .named("listGroups", "List the groups that the API key may consume.")
                         .parameters(ListQuery.class)
                         .returns(200, GroupList.class, "All groups, or one page if the request has any parameter.")
                         .fails(UNKNOWN_STREAM)

@@ -28,7 +28,7 @@ record GroupProgress(
         @Safe @Doc("The attributes of SQS that are stored as they were set, such as Policy.") @JsonInclude(NON_EMPTY)
         Map<String, String> queueAttributes,
 
-        @Safe @Doc("The low watermark. The group has finished all events below it.") @As(Codecs.Offset.class)
+        @Safe @Doc("The low watermark. The group needs no event below it any more.") @As(Codecs.Offset.class)
         long floor,
 
         @Safe
@@ -47,7 +47,7 @@ record GroupProgress(
         @Safe @Doc("The messages that were released or whose lease has ended.")
         long ready,
 
-        @Safe @Doc("The keys whose messages wait for an earlier one. At 120,000 the group stops reading.")
+        @Safe @Doc("The rows whose messages wait for an earlier one. At 120,000 the group stops reading.")
         long parked,
 
         @Safe @Doc("The messages that have failed for the last time and are not yet stored as dead letters.")
@@ -61,7 +61,7 @@ record GroupProgress(
         @Safe @Doc("When the dead letter with the lowest number failed for the last time.") @Nullable
         Instant oldestDeadLetter,
 
-        @Safe @Doc("An upper bound of the messages that retention deleted before the group had finished them.")
+        @Safe @Doc("An upper bound of the messages that retention deleted before the group had acknowledged them.")
         long lostAtMost,
 
         @Safe @Nullable Instant lastLostAt,
@@ -86,13 +86,13 @@ record GroupProgress(
             @Safe long redelivered,
             @Safe long dead,
 
-            @Safe @Doc("In the last step of five seconds. It is null until the leader has finished one.") @Nullable
+            @Safe @Doc("In the last step of five seconds. It is null until the leader has measured one.") @Nullable
             BigDecimal acknowledgedPerSecond,
 
             @Safe @Nullable Instant lastReceiveAt,
             @Safe long waitingReceives,
 
-            @Safe @Doc("The setting that holds messages back, if it has made a receive wait in the last half minute.")
+            @Safe @Doc("The setting that delays messages, if it has made a receive wait in the last half minute.")
             Optional<GroupLimit> limitedBy) {
 
         static Activity of(GroupDescription described, Activities activities, Sampler sampler) {

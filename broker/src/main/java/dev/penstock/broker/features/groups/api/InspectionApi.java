@@ -53,7 +53,7 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
             @As(GroupNames.OfGroup.class) String group,
 
             @Doc(
-                    "By default, all unacknowledged messages. `parked` lists the blocked keys of an ordered group, also those among the 20,000 events from `scan` on.")
+                    "By default, all unacknowledged messages. `parked` lists the blocked rows of an ordered group, also those among the 20,000 events from `scan` on.")
             @Words({"in_flight", "delayed", "ready", "dying", "parked", "dead"})
             Optional<String> state,
 
@@ -88,7 +88,7 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
             String next) {}
 
     record ParkedKey(
-            @Doc("In a group that hides columns, it tells nothing about the key.")
+            @Doc("In a group that hides columns, it tells nothing about the primary key.")
             String keyHash,
 
             @Safe @Nullable String table,
@@ -98,7 +98,7 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
             @As(Codecs.Offset.class)
             long offset,
 
-            @Safe @Doc("Null, and without `event`, if the event at `offset` has another key.") @Nullable
+            @Safe @Doc("Null, and without `event`, if the event at `offset` has another primary key.") @Nullable
             String id,
 
             @Safe @Doc(ListedMessage.WHY) BlockedReason why,
@@ -123,7 +123,7 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
                 .parameters(MessagesQuery.class)
                 .returns(200, UnsettledPage.class, "A page, which may be short without being the last.")
                 .returns(200, DeadMessagePage.class, "The state `dead` gives dead letters.")
-                .returns(200, ParkedPage.class, "The state `parked` gives keys.")
+                .returns(200, ParkedPage.class, "The state `parked` gives rows.")
                 .fails(UNKNOWN_GROUP)
                 .handleRaw(
                         call -> readers.readEvents(() -> list(call.parameters()).toResponse()))

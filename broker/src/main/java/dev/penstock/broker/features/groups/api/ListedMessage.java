@@ -42,7 +42,7 @@ record ListedMessage(
         @As(Event.OrMessage.class) Optional<JsonSlice> event) {
 
     static final String WHY =
-            "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the key, an earlier `truncate`, all earlier messages of the `table` if it is a truncate or follows a rename or another migration of the key, `nothing` any more, or an `unknown` message that one request could not find.";
+            "What the event waits for: an earlier message of its `key`, one of the `other_key` of an update that changes the primary key, an earlier `truncate`, all earlier messages of the `table` if it is a truncate or follows a rename or another migration of the key, `nothing` any more, or an `unknown` message that one request could not find.";
 
     record Deliveries(
             @Safe int deliveryCount,

@@ -70,7 +70,8 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
             @Range(min = 1)
             Optional<Integer> maxDeliveryCount,
 
-            @Doc("Whether `max_delivery_count` holds only for messages of which a lease has run out.") @Default("false")
+            @Doc("Whether `max_delivery_count` applies only to messages of which a lease has run out.")
+            @Default("false")
             boolean withholdOnlyExpired) {}
 
     record AckMessagesRequest(@Range(max = MAX_RECEIPTS) List<String> receipts) {

@@ -105,9 +105,9 @@ public record StatsApi(History history, GroupService groups, AppliedState state,
     public Route route() {
         return Api.NODE
                 .get("/v1/stats", Access.monitor())
-                .named("stats", "Get rates, backlogs and latencies, with up to an hour of history.")
+                .named("stats", "Get rates, backlogs and latencies, of up to an hour.")
                 .parameters(StatsQuery.class)
-                .returns(200, Stats.class, "The history, oldest first.")
+                .returns(200, Stats.class, "The samples, oldest first.")
                 .fails(UNKNOWN_GROUP)
                 .handle(call -> readers.read(() -> Reply.ok(read(call.parameters()))));
     }

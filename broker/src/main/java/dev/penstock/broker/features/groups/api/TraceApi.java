@@ -162,7 +162,9 @@ record TraceApi(GroupService groups, ReaderPool readers) {
                 .get(
                         "/v1/streams/{stream}/events/{event}/trace",
                         Access.stream().orView())
-                .named("traceEvent", "Get the positions of an event, and its state in each group that the key may see.")
+                .named(
+                        "traceEvent",
+                        "Get the positions of an event, and its state in each group that the API key may see.")
                 .parameters(TraceQuery.class)
                 .returns(200, Trace.class, "The event and its groups.")
                 .fails(UNKNOWN_STREAM, UNKNOWN_EVENT, OFFSET_TRIMMED, OFFSET_ABANDONED)

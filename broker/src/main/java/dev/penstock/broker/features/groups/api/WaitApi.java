@@ -55,7 +55,7 @@ public record WaitApi(GroupWaits waits, HeldEvents holds) {
     record Waited(
             String group,
 
-            @Doc("The group has finished all events below this offset.") @As(Codecs.Offset.class)
+            @Doc("The group needs no event below this offset any more.") @As(Codecs.Offset.class)
             long offset,
 
             List<String> warnings) {}
@@ -64,12 +64,12 @@ public record WaitApi(GroupWaits waits, HeldEvents holds) {
         return GroupApi.API
                 .post(GroupApi.ONE + "/wait", Access.group())
                 .named("waitForGroup", """
-                        Wait until a group, a webhook or a sink has finished everything that was committed before \
+                        Wait until a group, a webhook or a sink has acknowledged everything that was committed before \
                         this request. A repeated request also waits for the commits in between, unless it has a \
                         `cursor`.""")
                 .parameters(GroupPath.class)
                 .body(WaitRequest.class)
-                .returns(200, Waited.class, "The group has finished.")
+                .returns(200, Waited.class, "The group has acknowledged everything.")
                 .fails(ErrorCode.UNKNOWN_GROUP, ErrorCode.WAIT_TIMEOUT, ErrorCode.WAIT_FAILED)
                 .handle(call -> await(call.exchange(), call.parameters().group(), call.body()))
                 .onLeader(Route.Repeat.SAFE)

@@ -23,7 +23,7 @@ record Cluster(
         @Safe @Nullable String leader,
         @Safe long term,
 
-        @Safe @Doc("The level that all members support. If a node has a higher one, an upgrade is not finished.")
+        @Safe @Doc("The level that all members support. If a node has a higher one, an upgrade is not finalized.")
         int featureLevel,
 
         @Safe @Doc("The number of further members that can fail while the cluster still serves.")
@@ -54,7 +54,7 @@ record Cluster(
             @Safe ClusterHistory.Kind origin,
             @Safe Optional<Instant> begunAt,
 
-            @Safe @Doc("The histories from which it was restored, its parent first.")
+            @Safe @Doc("The history IDs from which it was restored, its parent first.")
             List<Ancestor> ancestors) {}
 
     record Ancestor(

@@ -95,7 +95,7 @@ public final class HealthRoutes {
                         .get("/health/ready", Access.open())
                         .named("ready", """
                                 Check that the node can serve requests. With a query such as `grace=2s`, a node that has known no \
-                                leader for less than that time counts as ready, because it holds requests through an election.""")
+                                leader for less than that time counts as ready, because its requests wait for the end of an election.""")
                         .returns(200, Readiness.class, "The node is ready.")
                         .returns(503, Readiness.class, "The node is not ready. The failed checks say why.")
                         .handleUnbound(
@@ -104,7 +104,7 @@ public final class HealthRoutes {
                         .get("/health/sources", Access.openInPart())
                         .named("sources", """
                                 Check that changes arrive from all sources. This is separate from the readiness of the node. `detail` is \
-                                empty and `coverage` is missing unless the key has `monitor`, `view`, or `read` for the stream.""")
+                                empty and `coverage` is missing unless the API key has `monitor`, `view`, or `read` for the stream.""")
                         .returns(200, SourcesHealth.class, "Changes arrive.")
                         .returns(503, SourcesHealth.class, "Changes do not arrive. The failed checks say why.")
                         .handleUnbound(
@@ -115,7 +115,7 @@ public final class HealthRoutes {
     public static Route metrics(Supplier<String> scrape, boolean isPublic, ReaderPool readers) {
         return Api.NODE
                 .get("/metrics", isPublic ? Access.open() : Access.monitor())
-                .named("metrics", "Get the metrics for Prometheus. With `metrics.public` no key is needed.")
+                .named("metrics", "Get the metrics for Prometheus. With `metrics.public` no API key is needed.")
                 .returns(200, "text/plain", String.class, "Metrics in the text format of Prometheus.")
                 .handleUnbound(
                         exchange -> readers.read(scrape).thenApply(text -> Response.text(200, PROMETHEUS, text)));

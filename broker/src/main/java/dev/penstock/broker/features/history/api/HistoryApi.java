@@ -54,7 +54,7 @@ public record HistoryApi(EventSearch search, ReaderPool readers, CurrentReads cu
             String table,
 
             @Doc(
-                    "The value of the key. For several columns it is `7,42`, `tenant=7,id=42`, or the JSON of `metadata.key`.")
+                    "The value of the primary key. For several columns it is `7,42`, `tenant=7,id=42`, or the JSON of `metadata.key`.")
             @Range(max = MAX_KEY_CHARACTERS)
             String key,
 
@@ -78,7 +78,7 @@ public record HistoryApi(EventSearch search, ReaderPool readers, CurrentReads cu
                     "Updates of earlier responses that were compared with `nothing`, and whose previous version was found.")
             List<RevisedUpdate> revised,
 
-            @Doc("The keys of other rows that differ only in case, padding or zeros.") @Like(ObjectNode.class)
+            @Doc("The primary keys of other rows that differ only in case, padding or zeros.") @Like(ObjectNode.class)
             List<JsonSlice> similarKeys,
 
             @Doc("Where the next request starts, or null at the end.") @Nullable
@@ -89,7 +89,8 @@ public record HistoryApi(EventSearch search, ReaderPool readers, CurrentReads cu
     record RowVersion(
             @Like(Event.class) JsonSlice event,
 
-            @Doc("Only if this update has changed the key. The history follows the row.") @Like(ObjectNode.class)
+            @Doc("Only if this update has changed the primary key. The history follows the row.")
+            @Like(ObjectNode.class)
             Optional<JsonSlice> previousKey,
 
             @JsonUnwrapped Optional<Comparison> comparison) {}

@@ -67,10 +67,10 @@ public final class AuditApi {
             @Safe @Doc("The status of the response. A change that was allowed can still have failed.")
             int status,
 
-            @Safe @Doc("The id of the key. Empty if there never was such a key.")
+            @Safe @Doc("The id of the API key. Empty if there never was such a key.")
             String key,
 
-            @Safe @Doc("Present and true if the key of a denied request had been revoked.")
+            @Safe @Doc("Present and true if the API key of a denied request had been revoked.")
             Optional<Boolean> keyRevoked,
 
             @Safe @Doc("The operation, as in the label `route` of the metrics.")

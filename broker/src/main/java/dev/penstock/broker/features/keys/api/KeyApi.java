@@ -137,19 +137,21 @@ public final class KeyApi {
     public List<Route> routes() {
         return List.of(
                 API.get("/v1/me", Access.any("it describes the key itself", Scope.values()))
-                        .named("describeOwnKey", "Describe the key of the request.")
-                        .returns(200, OwnKey.class, "The key.")
+                        .named("describeOwnKey", "Describe the API key of the request.")
+                        .returns(200, OwnKey.class, "The API key.")
                         .handle(call ->
                                 Reply.ok(own(call.exchange().identity())).now()),
                 API.get("/v1/keys", Access.admin().orView())
-                        .named("listKeys", "List all keys of the configuration and of the cluster, without secrets.")
-                        .returns(200, Keys.class, "All keys.")
+                        .named(
+                                "listKeys",
+                                "List all API keys of the configuration and of the cluster, without secrets.")
+                        .returns(200, Keys.class, "All API keys.")
                         .handle(call -> readers.read(keys::list).thenCombine(uses.latest(), this::list))
                         .onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would return a secret that is not valid any more.
                 API.post("/v1/keys", Access.admin())
                         .named("createKey", """
-                                Create a key. Only this response has its secret. A repeated request gets \
+                                Create an API key. Only this response has its secret. A repeated request gets \
                                 `KEY_EXISTS`, or creates another key if it has no `id`.""")
                         .body(CreateKeyRequest.class)
                         .returns(201, IssuedKey.class, "The key with its secret.")
@@ -158,7 +160,7 @@ public final class KeyApi {
                         .onLeaderThenHere(Repeat.NEVER),
                 API.post("/v1/keys/{key}/rotate", Access.admin())
                         .named("rotateKey", """
-                                Create a new secret for a key. The old one stays valid for a while. During that \
+                                Create a new secret for an API key. The old one stays valid for a while. During that \
                                 time, another rotation gets `KEY_CHANGED`. An overlap of 0 is never refused, and \
                                 ends all earlier secrets.""")
                         .parameters(KeyPath.class)
@@ -170,7 +172,7 @@ public final class KeyApi {
                         .onLeaderThenHere(Repeat.NEVER),
                 API.delete("/v1/keys/{key}", Access.admin())
                         .named("revokeKey", """
-                                Revoke a key, or only its secret before the last rotation. Repeating the request is \
+                                Revoke an API key, or only its secret before the last rotation. Repeating the request is \
                                 no error.""")
                         .parameters(Revocation.class)
                         .returns(204, "The key or secret is revoked. Repeating the request is no error.")

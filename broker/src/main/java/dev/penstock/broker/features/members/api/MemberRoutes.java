@@ -99,8 +99,8 @@ public final class MemberRoutes {
                         call -> new MemberControl.TransferLeader(call.body().to())),
                 Api.NODE
                         .post("/v1/cluster/finalize-upgrade", Access.admin())
-                        .named("finalizeUpgrade", "Finish an upgrade. No node can then return to the old version.")
-                        .returns(200, FinishedUpgrade.class, "The upgrade is finished, or was finished before.")
+                        .named("finalizeUpgrade", "Finalize an upgrade. No node can then return to the old version.")
+                        .returns(200, FinishedUpgrade.class, "The upgrade is finalized, or was finalized before.")
                         .fails(ErrorCode.UPGRADE_UNFINISHED)
                         .handle(call -> upgrade.finish().thenApply(level -> Reply.ok(new FinishedUpgrade(level))))
                         .onLeader(Route.Repeat.SAFE));

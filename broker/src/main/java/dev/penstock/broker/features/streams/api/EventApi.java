@@ -191,7 +191,7 @@ record EventApi(
                         .named("readEvents", """
                                 Read or search events, in either direction. A request with a time, an LSN, or a parameter other than `at`,
                                 `after`, `offset`, `limit`, `wait` and `transform` is a search: it stops after about half a second, and
-                                `scan` says what it has covered. Messages to a queue are left out unless the key may receive from it.""")
+                                `scan` says what it has covered. Messages to a queue are left out unless the API key may receive from it.""")
                         .parameters(EventsQuery.class)
                         .returns(200, EventPage.class, "Up to 4 MiB of events.")
                         .responseHeader(CurrentReads.BEHIND, CurrentReads.BEHIND_MEANS)

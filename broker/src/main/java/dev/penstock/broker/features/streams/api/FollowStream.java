@@ -80,7 +80,7 @@ public final class FollowStream {
             @Doc("The last `Stream-Cursor`, which clients of Durable Streams send for caches.")
             Optional<String> cursor,
 
-            @Doc("A token of `createStreamToken`, in place of a key.")
+            @Doc("A token of `createStreamToken`, in place of an API key.")
             Optional<String> token,
 
             @Doc(

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /** The unwrapped member {@code key_columns} of a request or a response. */
 public record KeyColumnsMember(
         @Safe
-        @Doc("With `ordering: key`, the columns that replace the key of the rows, by table or pattern.")
+        @Doc("With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern.")
         @JsonInclude(NON_EMPTY)
         @Range(max = 1_000)
         Map<String, @Range(max = 16) List<String>> keyColumns) {

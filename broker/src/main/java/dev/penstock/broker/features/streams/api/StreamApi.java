@@ -94,7 +94,7 @@ public record StreamApi(
                                 "/v1/streams",
                                 Access.any("the list leaves out the other streams", Scope.READ)
                                         .orView())
-                        .named("listStreams", "List the streams that the key may read.")
+                        .named("listStreams", "List the streams that the API key may read.")
                         .returns(200, StreamList.class, "The streams, as this node has them.")
                         .handle(call -> readers.read(() -> list(call.exchange().identity()))),
                 describeOrFollow(),

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** The routes for the tables of a stream. Thread-safe. */
 public final class TableApi {
 
-    private static final Api API = new Api("tables", "The columns of tables, their history, and types for their rows.");
+    private static final Api API = new Api("tables", "The columns of tables, their changes, and types for their rows.");
 
     private static final int MAX_LIMIT = 1_000;
 

@@ -35,7 +35,7 @@ record SinkVerification(
 
         @Safe @Doc("The state of each table of the copy.") List<CopiedTable> tables,
 
-        @Safe @Doc("How far the sink is with the tables that are stale or filling.")
+        @Safe @Doc("How far the sink is with the tables that are `stale` or `filling`.")
         Optional<Reconciling> reconciling) {
     record CopiedTable(
             @Safe String table,
@@ -113,7 +113,8 @@ record SinkVerification(
             @Doc("The table or the index of the destination.")
             String target,
 
-            @Doc("The key of the row, the id of a surplus document, or the first values of a row without a key.")
+            @Doc(
+                    "The primary key of the row, the id of a surplus document, or the first values of a row without a key.")
             String key,
 
             @Doc("Up to ten columns whose values differ.") List<String> columns) {

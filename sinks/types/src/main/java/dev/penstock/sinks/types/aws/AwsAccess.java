@@ -60,10 +60,14 @@ public record AwsAccess(
                             "ID",
                             (text, name) -> ValueType.require(
                                     text.matches("[!-~]{1,128}"), "the id of a key, without spaces,", name)),
-                    "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that.")
+                    "An access key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that.")
             .as(Role.HARMLESS);
     public static final Setting<String> SECRET_ACCESS_KEY = Setting.tagged(
-                    6, Feature.QUEUE_SINKS, "secret_access_key", ValueType.text("SECRET"), "The secret of that key.")
+                    6,
+                    Feature.QUEUE_SINKS,
+                    "secret_access_key",
+                    ValueType.text("SECRET"),
+                    "The secret of that access key.")
             .secret();
 
     /** Returns all settings of a type. The one that names its queue or topic has the tag 2. */

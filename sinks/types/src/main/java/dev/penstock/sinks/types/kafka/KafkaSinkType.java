@@ -68,13 +68,13 @@ public final class KafkaSinkType implements SinkType {
             Feature.SINKS,
             "key",
             EXPRESSION,
-            "An expression that gives the key of each record, in place of the row's key.");
+            "An expression that gives the message key of each record, in place of the row's primary key.");
     private static final Setting<Boolean> TOMBSTONES = Setting.tagged(
                     5,
                     Feature.SINKS,
                     "tombstones",
                     ValueType.flag(),
-                    "Whether a deleted or changed key gets a record without a value.")
+                    "Whether a deleted or changed primary key gets a record without a value.")
             .byDefault(true)
             .safe();
     private static final Setting<Boolean> TRUNCATE = Setting.tagged(
@@ -114,7 +114,7 @@ public final class KafkaSinkType implements SinkType {
                     Feature.SINKS,
                     "compact",
                     ValueType.flag(),
-                    "Whether a topic that the sink creates is compacted, if its first record has a key.")
+                    "Whether a topic that the sink creates is compacted, if its first record has a message key.")
             .byDefault(false)
             .safe();
     private static final Setting<String> COMPRESSION = Setting.tagged(
@@ -155,7 +155,7 @@ public final class KafkaSinkType implements SinkType {
                     Feature.MORE_SINK_SETTINGS,
                     "exactly_once",
                     ValueType.words("preferred", "required", "never"),
-                    "Whether the sink writes in transactions that hold its position. With preferred it does so as far as Kafka allows.")
+                    "Whether the sink writes in transactions that include its position. With preferred it does so as far as Kafka allows.")
             .byDefault("preferred")
             .safe();
 

@@ -41,7 +41,7 @@ public final class RedisSinkType implements SinkType {
                     Feature.QUEUE_SINKS,
                     "structure",
                     ValueType.words("stream", CACHE),
-                    "Whether each change is added to a stream, or each row is kept as JSON under a key of its own.")
+                    "Whether each change is added to a stream, or each row is kept as JSON under a Redis key of its own.")
             .byDefault("stream")
             .as(Role.PLACE)
             .safe();
@@ -50,14 +50,14 @@ public final class RedisSinkType implements SinkType {
                     Feature.QUEUE_SINKS,
                     "prefix",
                     Routing.PREFIX,
-                    "A table has the stream PREFIX:SCHEMA.TABLE, and a row the key PREFIX:SCHEMA.TABLE:KEY. Without this, the prefix is the name of the sink.")
+                    "A table has the stream PREFIX:SCHEMA.TABLE, and a row the Redis key PREFIX:SCHEMA.TABLE:KEY. Without this, the prefix is the name of the sink.")
             .as(Role.PLACE);
     private static final Setting<String> KEY = Setting.tagged(
                     11,
                     Feature.QUEUE_SINKS,
                     "key",
                     Routing.EXPRESSION,
-                    "The key of one stream for all events, or an expression for the key of each event's stream or of each row.")
+                    "The Redis key of one stream for all events, or an expression for the key of each event's stream or of each row.")
             .as(Role.PLACE);
     private static final Setting<Integer> MAX_LENGTH = Setting.tagged(
                     12,
@@ -80,7 +80,7 @@ public final class RedisSinkType implements SinkType {
                     Feature.QUEUE_SINKS,
                     "ttl",
                     ValueType.duration(TimeUnit.DAYS.toMillis(3_650)),
-                    "A key of the cache expires this long after its last change.")
+                    "A row of the cache expires this long after its last change.")
             .byDefault(0L, "never")
             .safe();
     private static final Setting<Integer> REPLICAS = Setting.tagged(

@@ -73,7 +73,7 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                     Feature.SINKS,
                     "id",
                     EXPRESSION,
-                    "An expression for the id of the document. Without it the row's key is the id.")
+                    "An expression for the id of the document. Without it the row's primary key is the id.")
             .as(Role.PLACE);
     private static final Setting<Boolean> TRUNCATE = Setting.tagged(
                     4,

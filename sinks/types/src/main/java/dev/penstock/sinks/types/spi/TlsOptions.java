@@ -47,7 +47,7 @@ public record TlsOptions(
                                 feature,
                                 "tls_key",
                                 ValueType.pem(),
-                                "The key of the client's certificate, in PKCS #8 and not encrypted.")
+                                "The private key of the client's certificate, in PKCS #8 and not encrypted.")
                         .secret());
     }
 

@@ -106,7 +106,7 @@ public final class EndpointSettings {
                     canonical(
                             ValueType.pem(),
                             pem -> ClientCertificate.of(pem, pem).pem()),
-                    "Certificate, intermediates and key in one PEM text, for an endpoint that requires mutual TLS.")
+                    "Certificate, intermediates and private key in one PEM text, for an endpoint that requires mutual TLS.")
             .secret();
 
     static final Setting<String> PATH = Setting.tagged(
