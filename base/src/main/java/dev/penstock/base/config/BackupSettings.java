@@ -60,6 +60,6 @@ public record BackupSettings(
         @ConfigKey(key = "s3", doc = "How to reach the bucket.")
         Optional<S3Settings> s3) {
 
-    /** On two busy cores this takes less than a fifth from delivery; docs/reference/performance.md has the figures. */
+    /** On two busy cores this takes at most about a fifth from delivery. */
     public static final String DEFAULT_RATE = "8MiB";
 }
