@@ -1,8 +1,8 @@
 # A Penstock node, built from the archive that brings its own Java:
-#   deploy/release.sh v0.8.0 packages
-#   docker build -t penstock:0.8.0 deploy
+#   deploy/release.sh v0.9.0 packages
+#   docker build -t penstock:0.9.0 deploy
 FROM ubuntu:noble
-ARG VERSION=0.8.0
+ARG VERSION=0.9.0
 ARG TARGETARCH
 LABEL org.opencontainers.image.title=Penstock \
       org.opencontainers.image.version=$VERSION \

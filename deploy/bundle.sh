@@ -1,6 +1,6 @@
 #!/bin/sh
 # Makes the archive that needs no Java from the plain one, and prints its path. It adds a runtime and the records of --train.
-#   deploy/bundle.sh deploy/target/penstock-0.8.0-linux-amd64.tar.gz
+#   deploy/bundle.sh deploy/target/penstock-0.9.0-linux-amd64.tar.gz
 set -eu
 plain=${1:?usage: bundle.sh ARCHIVE [DIRECTORY]}
 bundle=${2:-$(dirname "$plain")}/$(basename "$plain" .tar.gz)-jre.tar.gz

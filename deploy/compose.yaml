@@ -1,6 +1,6 @@
 # Three nodes and a Postgres on one machine, to try a cluster in containers:
 #
-#   deploy/release.sh v0.8.0 packages
+#   deploy/release.sh v0.9.0 packages
 #   export PENSTOCK_DB_PASSWORD=$(openssl rand -hex 16) POSTGRES_PASSWORD=$(openssl rand -hex 16)
 #   docker compose -f deploy/compose.yaml up --build --detach
 #   docker compose -f deploy/compose.yaml exec n1 sh -c 'set -a; . /etc/penstock/client.env; penstock status'
@@ -9,7 +9,7 @@
 name: penstock
 
 x-node: &node
-  image: penstock:0.8.0
+  image: penstock:0.9.0
   # The service init builds it.
   pull_policy: never
   restart: unless-stopped
@@ -64,7 +64,7 @@ services:
 
   # Writes the configurations, once: secrets are made here and stay in the volume. All ports are on this machine, so HTTP needs no TLS.
   init:
-    image: penstock:0.8.0
+    image: penstock:0.9.0
     build: .
     pull_policy: build
     entrypoint:

@@ -19,7 +19,7 @@ public final class PenstockContainer extends GenericContainer<PenstockContainer>
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     private static final String ADMIN_SECRET = "PENSTOCK_ADMIN_SECRET";
 
-    /** Takes the name of the image, such as {@code penstock:0.8.0}. */
+    /** Takes the name of the image, such as {@code penstock:0.9.0}. */
     public PenstockContainer(String image) {
         this(DockerImageName.parse(image));
     }
