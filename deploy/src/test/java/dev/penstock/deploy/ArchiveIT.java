@@ -98,8 +98,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("nightly")
-    @Tag("third-1")
     void shouldKeepAWebhookToThisMachineInTheDataDirectory() throws Exception {
         try (TestEndpoint endpoint = new TestEndpoint()) {
             Shell.Job first = dev(ports + " --data-dir kept");
@@ -116,8 +114,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("nightly")
-    @Tag("third-1")
     void shouldLeaveTheUsersDatabaseAsItWas() throws Exception {
         // given: the first one only provides the database
         dev(ports);
@@ -138,8 +134,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("nightly")
-    @Tag("third-1")
     void shouldCaptureTablesThatTheUserCreatedSinceTheLastRun() throws Exception {
         dev(ports);
         sql("create table early (id int primary key)");
@@ -181,8 +175,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("nightly")
-    @Tag("third-1")
     void shouldLimitItsStreamAndKeepItsDirectoryToItself() throws Exception {
         String options = ports + " --data-dir kept";
         Shell.Job dev = dev(options);
@@ -252,8 +244,6 @@ class ArchiveIT {
     }
 
     @Test
-    @Tag("nightly")
-    @Tag("third-1")
     void shouldRunTheDemo() throws Exception {
         shell.export("PENSTOCK_JAVA_OPTS", "");
         Shell.Job demo = shell.start("exec ./penstock demo" + ports);

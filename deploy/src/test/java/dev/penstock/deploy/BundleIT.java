@@ -9,8 +9,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code bundle.sh} on a small archive with bsdtar, which is the tar of macOS. {@link FirstHourIT} bundles the real archive. */
 @Tag("slow")
-@Tag("nightly")
-@Tag("third-1")
 class BundleIT {
     @Test
     void shouldGiveAllFilesToRootWithTheTarOfMacOs(@TempDir Path directory) throws Exception {

@@ -20,8 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the services of the compose file as Compose resolves them, with an embedded Postgres in place of that image. */
 @Tag("slow")
-@Tag("nightly")
-@Tag("third-1")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class ComposeIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");

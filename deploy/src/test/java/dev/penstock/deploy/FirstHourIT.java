@@ -100,8 +100,6 @@ class FirstHourIT {
 
     /** It also replays events on the node of the last step, and then replaces that node with three. */
     @Test
-    @Tag("nightly")
-    @Tag("third-3")
     void shouldLeadFromTheInstallerToThreeNodesWithoutJava() throws Exception {
         Shell.Job bundling = shell.start("exec sh \"$DEPLOY/bundle.sh\" \"$ARCHIVE\" .");
         // The training takes longer than other commands may.

@@ -20,8 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the manual for Kubernetes with real nodes, which get their files and variables from the rendered chart. */
 @Tag("slow")
-@Tag("nightly")
-@Tag("third-2")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class PodsIT {
     private static final String RESTORE = """

@@ -159,8 +159,6 @@ class DemoCommandIT {
     }
 
     @Test
-    @Tag("nightly")
-    @Tag("third-2")
     void shouldLeaveNothingRunningWhenItIsKilledAndGoOnFromItsDataDirectory() throws Exception {
         Path data = directory.resolve("data");
         ManagedProcess first = demo("--no-load", "--data-dir", data.toString(), "--info-file", info().toString());

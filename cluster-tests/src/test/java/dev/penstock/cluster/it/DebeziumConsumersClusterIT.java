@@ -28,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka Connect's converter, Debezium's transformation and JDBC sink, and Flink read what a Kafka sink writes. */
 @Tag("sinks")
-@Tag("nightly")
-@Tag("third-3")
 @OnSharedCluster(SampleTables.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DebeziumConsumersClusterIT {

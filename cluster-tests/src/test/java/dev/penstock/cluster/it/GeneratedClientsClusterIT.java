@@ -17,8 +17,6 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Generates clients from the document that a node serves, and runs the programs in {@code src/test/generated} with them. */
 @Tag("slow")
-@Tag("nightly")
-@Tag("third-2")
 @OnSharedCluster(SampleTables.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GeneratedClientsClusterIT {

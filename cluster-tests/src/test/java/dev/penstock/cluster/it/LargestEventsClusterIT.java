@@ -43,8 +43,6 @@ import org.junit.jupiter.api.Timeout;
  * heap. A request may get 503, but must succeed in the end.
  */
 @Tag("sinks")
-@Tag("nightly")
-@Tag("third-1")
 @SuppressWarnings("FutureReturnValueIgnored") // the completion service has each future
 @Order(3)
 @Weight(Weight.Kind.BUSY_PROCESSES)

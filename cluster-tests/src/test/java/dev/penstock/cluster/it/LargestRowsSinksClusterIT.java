@@ -20,8 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Inserts, updates, moves and backfills rows of nearly 16 MiB for all sinks at once, on one node with the default heap. */
 @Tag("sinks")
-@Tag("nightly")
-@Tag("third-2")
 @Order(4)
 @Weight(Weight.Kind.PROCESSES)
 class LargestRowsSinksClusterIT {

@@ -29,8 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** Three network namespaces in place of three machines, set up as the README says: init, then start on each. */
 @Tag("slow")
-@Tag("nightly")
-@Tag("third-3")
 @Weight(Weight.Kind.PROCESSES)
 class NamespacesClusterIT {
     private static final int HTTP_PORT = 7800;

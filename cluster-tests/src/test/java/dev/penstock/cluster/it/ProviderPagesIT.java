@@ -23,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page for hosted databases, for each provider against a server with TLS, SCRAM and its roles, of which none is a superuser. */
 @Tag("slow")
-@Tag("nightly")
-@Tag("third-1")
 @Weight(Weight.Kind.PROCESSES)
 class ProviderPagesIT {
 

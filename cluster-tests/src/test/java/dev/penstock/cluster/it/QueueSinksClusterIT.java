@@ -30,8 +30,6 @@ import redis.clients.jedis.Jedis;
 
 /** Writes to all five queues and to a cache while the leader is killed and each destination is restarted. */
 @Tag("sinks")
-@Tag("nightly")
-@Tag("third-1")
 @OnSharedCluster(value = SampleTables.class, perTest = true)
 class QueueSinksClusterIT {
 

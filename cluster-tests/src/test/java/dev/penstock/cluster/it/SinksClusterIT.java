@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs the {@link SinkScenario} for several destinations side by side. */
 @Tag("sinks")
-@Tag("nightly")
-@Tag("third-2")
 @Order(3)
 @Weight(Weight.Kind.BUSY_PROCESSES)
 class SinksClusterIT {

@@ -183,8 +183,6 @@ class SpringIT {
     }
 
     @Test
-    @Tag("nightly")
-    @Tag("third-2")
     void shouldRunThePageOnBoot3() throws Exception {
         run("spring-boot.version", "spring-cloud-aws.version", "com.fasterxml.jackson");
     }

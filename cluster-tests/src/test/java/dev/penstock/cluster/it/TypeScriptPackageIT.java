@@ -67,8 +67,6 @@ class TypeScriptPackageIT {
     }
 
     @Test
-    @Tag("nightly")
-    @Tag("third-1")
     void shouldWorkFromTheUrlOfTheRepository() throws Exception {
         assumeTrue(NpmProject.isInstalled("git"), "git is not installed");
         Path repository = Files.createDirectories(scratch.resolve("repository"));
