@@ -1,5 +1,5 @@
 image: {tag: 20261228, pullPolicy: Always}
-restore: {target: "s3://backups/shop", backup: seventh, paused: true}
+restore: {target: "s3://backups/shop", backup: seventh}
 service: {type: LoadBalancer, port: 80, nodePort: 30080, loadBalancerSourceRanges: [10.0.0.0/8], annotations: {limit: 1000000}}
 serviceAccount:
   annotations: {account: 123456789012}

@@ -9,8 +9,8 @@ it('should pass any text through a shell unchanged', () => {
 });
 
 it('should not let a name or a value become an option', () => {
-    assert.deepEqual(words('groups seek', ['-x'], {to: '-15m', yes: true, no: false, table: ['a', 'b'], none: undefined}),
-        ['groups', 'seek', '--to=-15m', '--yes', '--table', 'a', '--table', 'b', '--', '-x']);
+    assert.deepEqual(words('groups seek', ['-x'], {at: '-15m', yes: true, no: false, table: ['a', 'b'], none: undefined}),
+        ['groups', 'seek', '--at=-15m', '--yes', '--table', 'a', '--table', 'b', '--', '-x']);
 });
 
 it('should leave the password out of every form of a connection string', () => {

@@ -37,7 +37,7 @@ const settingOptions = (settings) => ({
 /** @param {Api.NewConsumer} consumer */
 const consumerOptions = (consumer) => ({
     'stream': consumer.stream, ...settingOptions(consumer), 'at': consumer.start, 'ordering': consumer.ordering,
-    'backfill': consumer.backfill, 'exclusive-backfill': consumer.exclusive_backfill, 'paced-backfill': consumer.paced_backfill,
+    'backfill': consumer.backfill, 'paced-backfill': consumer.paced_backfill,
     'pulse': consumer.delivery === 'pulse',
 });
 

@@ -60,7 +60,7 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
     const shown = definitions.filter(({name}) => applies(purpose, isMirror, name));
     const settings = {...purpose.types[type], ...changesOf(shown, sink)};
     const {paced_backfill: copiesRows, ...consumer} = consumerOf(stream, fields);
-    const action = actions.createSink({...consumer, exclusive_backfill: copiesRows}, type, settings, definitions);
+    const action = actions.createSink({...consumer, backfill: copiesRows}, type, settings, definitions);
     return GroupForm({
         stream, choice, fields, set, onCreated, action, getsEvents: !isMirror, label: LABEL,
         next: purpose.keepsRows ? 'destinations' : 'try',

@@ -36,7 +36,7 @@ class ArchiveIT {
     /** One test alone leaves a core idle. */
     private static final Semaphore TWO_AT_ONCE = new Semaphore(2);
 
-    private static final String FIRST_EVENT = "./penstock tail --from earliest --limit 1";
+    private static final String FIRST_EVENT = "./penstock tail --at earliest --limit 1";
 
     @TempDir
     private static Path unpacked;

@@ -83,7 +83,7 @@ class ComposeIT {
             database.addOrder("composed");
 
             // then
-            String tail = "set -a; . /etc/penstock/client.env; exec penstock tail main --from earliest --limit 1";
+            String tail = "set -a; . /etc/penstock/client.env; exec penstock tail main --at earliest --limit 1";
             assertThat(containers.run(container("n1").withEntrypoint(List.of("sh", "-c")), List.of(tail)))
                     .contains("composed");
         }

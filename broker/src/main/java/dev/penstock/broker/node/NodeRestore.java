@@ -61,7 +61,7 @@ public final class NodeRestore {
             }
             ScratchDirectory.empty(root);
             ScratchDirectory.loadLibraries(root);
-            RestoredState.write(directory, backup, /* paused= */ true, NodeSettings.rocks(config));
+            RestoredState.write(directory, backup, NodeSettings.rocks(config));
         } catch (StartRefused e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -282,7 +282,7 @@ public class ClientCommandsTest extends OnFakeApi {
                 "groups",
                 "create",
                 "workers",
-                "--start",
+                "--at",
                 "4711",
                 "--visibility-timeout",
                 "1m",
@@ -299,7 +299,7 @@ public class ClientCommandsTest extends OnFakeApi {
         assertThat(api.asked())
                 .contains(
                         "POST /v1/groups {\"name\":\"workers\",\"start\":{\"offset\":\"4711\"},"
-                                + "\"visibility_timeout\":\"60s\",\"max_deliveries\":3,\"exclusive_backfill\":true,"
+                                + "\"visibility_timeout\":\"60s\",\"max_deliveries\":3,\"backfill\":true,"
                                 + "\"filter\":{\"tables\":[\"public.orders\",\"public.items\"],\"actions\":[\"insert\",\"read\"]}}");
     }
 
@@ -318,7 +318,7 @@ public class ClientCommandsTest extends OnFakeApi {
                 "POST /v1/groups/workers/seek",
                 "{\"from\":\"0000000000000001\",\"to\":\"0000000000000009\",\"events\":8}");
 
-        CliRun run = run("groups", "seek", "workers", "--to", position, "--dry-run");
+        CliRun run = run("groups", "seek", "workers", "--at", position, "--dry-run");
 
         assertThat(run.out()).contains("0000000000000009");
         assertThat(run.err()).contains("nothing was changed");
@@ -331,14 +331,14 @@ public class ClientCommandsTest extends OnFakeApi {
         api.responses("GET /v1/streams/crm/clock", "{\"time\":\"2020-01-01T10:00:00Z\"}");
         api.responses("POST /v1/groups/workers/seek", "{\"from\":\"1\",\"to\":\"9\",\"events\":8}");
 
-        assertThat(run("groups", "seek", "workers", "--to=-15m", "-o", "json")
+        assertThat(run("groups", "seek", "workers", "--at=-15m", "-o", "json")
                         .out()
                         .strip())
                 .isEqualTo("{\"from\":\"1\",\"to\":\"9\",\"events\":8}");
         assertThat(api.asked().getLast()).contains("{\"time\":\"2020-01-01T09:45:00Z\"}");
-        assertThat(run("groups", "seek", "workers", "--to", "yesterday").exitCode())
+        assertThat(run("groups", "seek", "workers", "--at", "yesterday").exitCode())
                 .isEqualTo(2);
-        assertThat(run("groups", "seek", "workers", "--to=-x").exitCode()).isEqualTo(2);
+        assertThat(run("groups", "seek", "workers", "--at=-x").exitCode()).isEqualTo(2);
     }
 
     @Test
@@ -424,7 +424,7 @@ public class ClientCommandsTest extends OnFakeApi {
                         "GET /v1/streams/main/events?limit=1&offset=12&wait=20s",
                         "{\"events\":[" + EVENT + "],\"next\":\"0000000000000013\"}");
 
-        assertThat(run("tail", "main", "--from", "12", "--limit", "1").err())
+        assertThat(run("tail", "main", "--at", "12", "--limit", "1").err())
                 .isEqualTo("waiting: stream main ends at 0000000000000009, before this offset\n");
     }
 
@@ -452,12 +452,12 @@ public class ClientCommandsTest extends OnFakeApi {
                         "GET /v1/streams/main/events?limit=1&offset=0000000000000001&wait=20s",
                         "{\"events\":[" + EVENT + "],\"next\":\"0000000000000002\"}");
 
-        assertThat(run("tail", "main", "--from", "earliest", "--limit", "2")
+        assertThat(run("tail", "main", "--at", "earliest", "--limit", "2")
                         .out()
                         .lines())
                 .hasSize(2)
                 .allMatch(line -> line.contains("public.orders"));
-        assertThat(run("tail", "main", "--from", "soon").exitCode()).isEqualTo(2);
+        assertThat(run("tail", "main", "--at", "soon").exitCode()).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -32,8 +32,8 @@ class ConfirmationTest extends OnFakeApi {
                 new Destruction(
                         "groups rm g", true, "a backlog of 12 and 1 dead letter", "removed g with its position"),
                 new Destruction("streams rm crm", true, "9 events (2.0 KiB)", "removed crm with 9 events"),
-                new Destruction("groups seek g --to latest", false, "skips 5 events", "moved g: it skips 5 events"),
-                new Destruction("groups seek g --from 9", false, "a backlog of 12", "receipts become invalid"),
+                new Destruction("groups seek g --at latest", false, "skips 5 events", "moved g: it skips 5 events"),
+                new Destruction("groups seek g --at 9", false, "a backlog of 12", "receipts become invalid"),
                 new Destruction("streams retention crm --time 7d", false, "keeps everything", "older than 7 d"),
                 new Destruction("streams retention crm --bytes 1GiB", false, "has 9 events", "newest 1.0 GiB"),
                 new Destruction(
@@ -121,7 +121,7 @@ class ConfirmationTest extends OnFakeApi {
     @Test
     void shouldDoNoMoreThanTheQuestionHasShown() {
         answering("y", "dead-letters purge g --all");
-        answering("y", "groups seek g --to latest");
+        answering("y", "groups seek g --at latest");
 
         assertThat(changes()).hasSize(2);
         assertThat(changes().getFirst()).startsWith(BOUNDED_PURGE);
@@ -138,7 +138,7 @@ class ConfirmationTest extends OnFakeApi {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "groups seek g --to latest --dry-run",
+                "groups seek g --at latest --dry-run",
                 "streams retention crm",
                 "streams retention crm --unlimited",
                 "keys rotate app"

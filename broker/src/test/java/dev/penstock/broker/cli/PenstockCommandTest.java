@@ -123,7 +123,6 @@ class PenstockCommandTest {
         assertThat(CliRun.of(home, "groups").exitCode()).isEqualTo(2);
         assertThat(CliRun.of(home, "streams").exitCode()).isEqualTo(2);
         assertThat(CliRun.of(home, "groups", "create", "--help").out()).contains("--visibility-timeout");
-        assertThat(CliRun.of(home, "dev", "--version").exitCode()).isZero();
         assertThat(CliRun.of(home, "--version").out())
                 .matches("penstock \\S+ on Java \\S+ \\(commit ([0-9a-f]{8}|unknown), feature level "
                         + Feature.LATEST_LEVEL + "\\)\\R");

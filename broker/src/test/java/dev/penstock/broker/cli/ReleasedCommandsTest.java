@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Scripts written against a release go on: commands, options, arguments and exit codes. */
+/** Scripts written against a release go on: commands, options, arguments and exit codes. The manual shows no hidden option. */
 class ReleasedCommandsTest {
 
     static List<String> lines() throws IllegalAccessException {
@@ -38,6 +38,9 @@ class ReleasedCommandsTest {
     private static void gather(String name, CommandLine command, List<String> lines) {
         lines.add(name);
         for (OptionSpec option : command.getCommandSpec().options()) {
+            if (option.hidden()) {
+                continue;
+            }
             for (String spelling : option.names()) {
                 lines.add(name + " " + spelling + (option.arity().max() == 0 ? "" : " VALUE"));
             }

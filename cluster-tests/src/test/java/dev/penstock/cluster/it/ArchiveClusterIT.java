@@ -163,7 +163,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
                 plain(),
                 "--file-age",
                 "1s",
-                "--exclusive-backfill",
+                "--backfill",
                 "--backfill-every",
                 backfillEvery);
     }

@@ -43,8 +43,7 @@ public final class RestoredState {
     private RestoredState() {}
 
     /** Fills a directory that has no data. After a failure it can be called again. */
-    public static void write(DataDirectory directory, StoredBackup backup, boolean paused, RocksTuning tuning)
-            throws IOException {
+    public static void write(DataDirectory directory, StoredBackup backup, RocksTuning tuning) throws IOException {
         Path state = directory.restoredState();
         DurableFiles.deleteTree(state);
         directory.files().createDirectories(state);
@@ -60,15 +59,16 @@ public final class RestoredState {
         }
         directory.files().syncTree(state);
         BackupSummary summary = backup.summary();
-        // Founders compare this text. The level keeps out a version that would not begin the history.
+        // Founders of two versions compare this text, so its words stay. The level keeps out a version that would not
+        // begin the history.
         directory.markRestored(new Restored(
                 summary.id() + " (digest " + Long.toHexString(summary.digest()) + ", restored at feature level "
                         + Math.max(summary.featureLevel(), Feature.HISTORIES.level())
-                        + (paused ? " with --paused)" : ")"),
+                        + " with --paused)",
                 summary.origin().cluster(),
                 summary.term(),
                 summary.id().index(),
-                paused));
+                /* paused= */ true));
     }
 
     /**

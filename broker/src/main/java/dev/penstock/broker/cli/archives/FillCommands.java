@@ -103,7 +103,7 @@ final class FillCommands {
                     name,
                     origin(),
                     StartPositionOption.parse(
-                            position.or(null).orElse("earliest"), session.err(), InstantSource.system()),
+                            position.given().orElse("earliest"), session.err(), InstantSource.system()),
                     until.position(session, InstantSource.system()).orElseGet(StartAt::latest));
             Fills.Fill fill = returnsAtOnce ? begun : await(fills, begun);
             if (session.isJson()) {

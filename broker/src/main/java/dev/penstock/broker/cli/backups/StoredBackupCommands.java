@@ -277,10 +277,6 @@ final class StoredBackupCommands {
                   penstock cluster resume
                 Sinks and saved offsets may be ahead of the backup: see docs/production/backup.md#after-a-restore.""";
 
-        @Option(names = "--paused", hidden = true, description = "Has no effect, because every restore is paused.")
-        @SuppressWarnings("UnusedVariable") // Scripts give it.
-        private boolean paused;
-
         @Option(names = "--backup", paramLabel = "NAME", description = "The backup to restore. Default: the newest.")
         private @Nullable String name;
 

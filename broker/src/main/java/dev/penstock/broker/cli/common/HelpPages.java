@@ -62,7 +62,7 @@ public final class HelpPages {
     private static void shorten(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         OptionSpec version = spec.findOption("--version");
-        if (version != null && !version.hidden()) {
+        if (version != null) {
             spec.remove(version);
         }
         if (command.getSubcommands().isEmpty()) {

@@ -11,11 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -39,17 +37,13 @@ public final class StartPositionOption {
             description = "Begin with the event after this offset, which is that of the last event that you have.")
     private @Nullable String after;
 
-    /**
-     * Returns the position that was given, in a form that {@link #parse} takes.
-     *
-     * @param alias the value of the command's other name for {@code --at}
-     */
-    public Optional<String> or(@Nullable String alias) {
-        if (Stream.of(at, after, alias).filter(Objects::nonNull).count() > 1) {
+    /** Returns the position that was given, in a form that {@link #parse} takes. */
+    public Optional<String> given() {
+        if (at != null && after != null) {
             throw new CommandFailed(ExitCode.USAGE, "expected only one position, with --at or with --after", "");
         }
         if (after == null) {
-            return Optional.ofNullable(at == null ? alias : at);
+            return Optional.ofNullable(at);
         }
         if (!OFFSET.matcher(after).matches()) {
             throw new CommandFailed(

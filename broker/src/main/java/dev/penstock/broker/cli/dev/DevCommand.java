@@ -35,23 +35,11 @@ public final class DevCommand implements Callable<Integer> {
             description = "Show this help message and exit.")
     boolean showsHelp;
 
-    /** Releases accept this option here, and print nothing. */
-    @Option(
-            names = {"-V", "--version"},
-            versionHelp = true,
-            hidden = true)
-    boolean showsVersion;
-
     @Option(
             names = "--database-url",
             paramLabel = "URL",
             description = "Your database, with user and password. Default: an empty, embedded Postgres.")
     private @Nullable String databaseUrl;
-
-    @Option(names = "--postgres-url", hidden = true, description = "Another name for --database-url.")
-    void setDatabaseUrl(String url) {
-        databaseUrl = url;
-    }
 
     @Option(
             names = "--table",

@@ -56,21 +56,6 @@ public final class FilterChangeOptions {
     @Option(names = "--no-filter", description = "Remove the whole filter.")
     private boolean noFilter;
 
-    @Option(names = "--set-tables", split = ",", hidden = true, description = "Another name for --table.")
-    void setTables(List<String> tables) {
-        newTables = tables;
-    }
-
-    @Option(names = "--set-actions", split = ",", hidden = true, description = "Another name for --action.")
-    void setActions(List<String> actions) {
-        newActions = actions;
-    }
-
-    @Option(names = "--set-where", hidden = true, description = "Another name for --where.")
-    void setWhere(String where) {
-        newWhere = where;
-    }
-
     public boolean isGiven() {
         return changesParts() || noFilter;
     }

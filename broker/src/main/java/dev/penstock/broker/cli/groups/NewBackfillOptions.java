@@ -12,9 +12,6 @@ public final class NewBackfillOptions {
                     + " other consumer gets them. To see the progress: penstock backfill ls.")
     private boolean wanted;
 
-    @Option(names = "--exclusive-backfill", hidden = true, description = "Another name for --backfill.")
-    private boolean exclusive;
-
     @Option(
             names = "--paced-backfill",
             description = "Like --backfill, but a group or webhook gets rows only as quickly as it takes them, so that"
@@ -25,7 +22,6 @@ public final class NewBackfillOptions {
         if (paced) {
             return group.withExistingRowsPaced();
         }
-        // A node of the release before this one would give the rows of the member "backfill" to all consumers.
-        return wanted || exclusive ? group.withExistingRowsExclusively() : group;
+        return wanted ? group.withExistingRows() : group;
     }
 }

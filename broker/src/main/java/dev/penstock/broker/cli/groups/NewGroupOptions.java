@@ -21,9 +21,6 @@ public final class NewGroupOptions {
     @Mixin
     private final StartPositionOption position = new StartPositionOption();
 
-    @Option(names = "--start", paramLabel = "POSITION", hidden = true, description = "Another name for --at.")
-    private @Nullable String start;
-
     @Mixin
     private final EventOptions events = new EventOptions();
 
@@ -44,8 +41,7 @@ public final class NewGroupOptions {
 
     public GroupSpec of(String name, Session session, String defaultStart) {
         GroupSpec group = GroupSpec.named(name)
-                .from(StartPositionOption.parse(
-                        position.or(start).orElse(defaultStart), session, () -> stream(session)));
+                .from(StartPositionOption.parse(position.given().orElse(defaultStart), session, () -> stream(session)));
         group = events.narrow(stream.isEmpty() ? group : group.on(stream));
         return where == null ? group : group.matching(where);
     }

@@ -41,9 +41,6 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
     @Mixin
     private final StartPositionOption start = new StartPositionOption();
 
-    @Option(names = "--from", paramLabel = "POSITION", hidden = true, description = "Another name for --at.")
-    private @Nullable String from;
-
     @Mixin
     private final UntilOption until = new UntilOption();
 
@@ -74,22 +71,12 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
     @Option(names = "--cancel", description = "Cancel the replay that is running.")
     private boolean cancels;
 
-    /** These two are known only to be refused with the name of the command that has them. */
-    @Option(names = "--to", hidden = true)
-    private @Nullable String to;
-
-    @Option(names = "--no-end", hidden = true)
-    private boolean noEnd;
-
     @Mixin
     private final ConfirmOption consent = new ConfirmOption();
 
     @Override
     public void run() {
-        if (to != null || noEnd) {
-            throw meansSeek(noEnd ? "--no-end" : "--to");
-        }
-        Optional<String> position = start.or(from);
+        Optional<String> position = start.given();
         if (!shows && !cancels) {
             replay(position.orElseThrow(() -> usage("expected --at POSITION or --after OFFSET")));
         } else if ((shows && cancels)
@@ -108,7 +95,10 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
 
     private void replay(String position) {
         if (position.strip().equals("latest")) {
-            throw meansSeek("--at latest");
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "a replay takes no --at latest, because it repeats the range from --at to --until and does not move the group",
+                    "to move the group, run penstock groups seek " + group + " with these options");
         }
         StartAt first = StartPositionOption.parse(position, session, this::stream);
         Range range = range(first, until.position(session, this::stream).orElseGet(StartAt::latest));
@@ -217,14 +207,6 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
 
     private String stream() {
         return session.client().group(group).stream();
-    }
-
-    private CommandFailed meansSeek(String option) {
-        return new CommandFailed(
-                ExitCode.USAGE,
-                "a replay takes no " + option
-                        + ", because it repeats the range from --at to --until and does not move the group",
-                "to move the group, run penstock groups seek " + group + " with these options");
     }
 
     private static CommandFailed usage(String message) {

@@ -15,7 +15,6 @@ import dev.penstock.client.Sought;
 import dev.penstock.client.StartAt;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,13 +29,6 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
 
     @Mixin
     private final StartPositionOption start = new StartPositionOption();
-
-    @Option(
-            names = {"--to", "--from"},
-            paramLabel = "POSITION",
-            hidden = true,
-            description = "Other names for --at.")
-    private @Nullable String to;
 
     @Mixin
     private final UntilOption until = new UntilOption();
@@ -58,7 +50,7 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
 
     @Override
     public void run() {
-        StartAt position = start.or(to)
+        StartAt position = start.given()
                 .map(text -> StartPositionOption.parse(text, session, this::stream))
                 .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "expected --at POSITION or --after OFFSET", ""));
         if (noEnd && until.isGiven()) {

@@ -49,9 +49,6 @@ public final class EventsCommand extends ClientCommand implements Runnable {
     @Mixin
     private final StartPositionOption position = new StartPositionOption();
 
-    @Option(names = "--offset", paramLabel = "OFFSET", hidden = true, description = "Another name for --at.")
-    private @Nullable String offset;
-
     @Option(
             names = "--time",
             paramLabel = "TIME",
@@ -76,12 +73,13 @@ public final class EventsCommand extends ClientCommand implements Runnable {
             description = "List the transaction of the event with this id or offset, oldest first.")
     private @Nullable String transaction;
 
+    private @Nullable String offset;
     private Transform transform = Transform.none();
     private Optional<StartAt> end = Optional.empty();
 
     @Override
     public void run() {
-        offset = position.or(offset).orElse(null);
+        offset = position.given().orElse(null);
         oldestFirst |= position.isAfter()
                 || "earliest".equals(offset)
                 || (until.isGiven() && (offset != null || time != null || lsn != null));

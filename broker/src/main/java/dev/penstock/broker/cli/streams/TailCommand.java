@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,9 +50,6 @@ public final class TailCommand extends ClientCommand implements Runnable {
 
     @Mixin
     private final StartPositionOption position = new StartPositionOption();
-
-    @Option(names = "--from", paramLabel = "POSITION", hidden = true, description = "Another name for --at.")
-    private @Nullable String alias;
 
     @Mixin
     private final UntilOption until = new UntilOption();
@@ -82,7 +78,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
         }
         left = limit > 0 ? limit : Long.MAX_VALUE;
         transform = transformOptions.over(Transform.none());
-        if (until.isGiven() && position.or(alias).isEmpty()) {
+        if (until.isGiven() && position.given().isEmpty()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "expected --at or --after with --until",
@@ -110,7 +106,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
         EventQuery query = EventQuery.OLDEST
                 .filteredBy(events.tables(), events.actions(), where)
                 .endingBefore(end);
-        String from = position.or(alias).orElseThrow();
+        String from = position.given().orElseThrow();
         StartAt next = StartPositionOption.parse(from, session, () -> stream) instanceof StartAt.Named named
                 ? named
                 : new StartAt.Named("at", from);
@@ -214,7 +210,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
     }
 
     private String firstOffset(PenstockClient client) {
-        String from = position.or(alias).orElse("latest");
+        String from = position.given().orElse("latest");
         if (from.equals("latest")) {
             return client.stream(stream).latest();
         }

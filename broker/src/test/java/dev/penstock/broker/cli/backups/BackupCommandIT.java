@@ -77,7 +77,7 @@ class BackupCommandIT {
 
         succeed(restore);
         assertThat(restore.err()).contains("penstock cluster resume");
-        assertFails(backup("restore", target, "--config", config, "--paused"), ExitCode.CONFLICT, "has data");
+        assertFails(backup("restore", target, "--config", config), ExitCode.CONFLICT, "has data");
         nodes.withNode(config, cli -> {
             succeed(CliRun.of(cli, "keys", "create", "third-key", "--scope", "monitor"));
             assertThat(succeed(CliRun.of(cli, "keys", "ls")))

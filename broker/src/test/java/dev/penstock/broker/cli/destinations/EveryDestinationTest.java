@@ -107,7 +107,7 @@ class EveryDestinationTest {
     @Test
     void shouldChangeOnePartOfAFilterAndAskBeforeItAddsTables() {
         for (String update : List.of("sinks update copy ", "webhooks update hook ", "groups update hook ")) {
-            run(update + "--table a.t --set-actions insert --clear where");
+            run(update + "--table a.t --action insert --clear where");
 
             CliRun narrowed = run(update + "--where record.n==7", SAYS_NO);
             CliRun declined = run(update + "--where true --clear tables", SAYS_NO);
@@ -150,10 +150,10 @@ class EveryDestinationTest {
 
     @Test
     void shouldKeepAChangeThatWasMadeWhileItAsked() {
-        run("sinks update copy --set-tables a.t");
+        run("sinks update copy --table a.t");
 
         CliRun late = run("sinks update copy --clear tables", Optional.of(question -> {
-            run("sinks update copy --set-where false");
+            run("sinks update copy --where false");
             return "y";
         }));
         CliRun again = run("sinks update copy --clear tables", Optional.of(question -> "y"));
@@ -167,9 +167,9 @@ class EveryDestinationTest {
     @Test
     void shouldRefuseAnUnclearChangeOfOnePart() {
         for (String options : List.of(
-                "--set-where ",
-                "--set-tables ,",
-                "--set-where true --clear where",
+                "--where ",
+                "--table ,",
+                "--where true --clear where",
                 "--clear where --no-filter",
                 "--clear all",
                 "--remove-rule a.t=x",

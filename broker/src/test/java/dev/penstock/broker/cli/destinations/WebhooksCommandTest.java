@@ -138,8 +138,7 @@ class WebhooksCommandTest extends OnFakeApi {
         CliRun run =
                 run("webhooks", "add", "orders", "http://a/", "--mode", "rows", "--backfill", "--max-deliveries", "3");
 
-        assertThat(api.asked().get(0))
-                .contains("\"mode\":\"rows\"", "\"exclusive_backfill\":true", "\"max_deliveries\":3");
+        assertThat(api.asked().get(0)).contains("\"mode\":\"rows\"", "\"backfill\":true", "\"max_deliveries\":3");
         assertThat(run.err()).contains("warning: no table public.ordres");
     }
 

@@ -76,10 +76,9 @@ class ReplayCommandTest extends OnFakeApi {
         assertThat(planned.err()).contains(effect);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--at 4 --no-end", "--to 4", "--at latest"})
-    void shouldNameTheSeekForWhatOnlyItDoes(String options) {
-        CliRun refused = run(("replay g --yes " + options).split(" ", -1));
+    @Test
+    void shouldNameTheSeekForWhatOnlyItDoes() {
+        CliRun refused = run("replay", "g", "--yes", "--at", "latest");
 
         assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(refused.err()).contains("penstock groups seek g");

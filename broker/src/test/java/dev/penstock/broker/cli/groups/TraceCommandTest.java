@@ -88,7 +88,7 @@ class TraceCommandTest extends OnFakeApi {
                 "POST /v1/groups/workers/seek",
                 "{\"from\":\"0000000000000009\",\"to\":\"0000000000000004\",\"events\":5}");
 
-        CliRun run = run("groups", "seek", "workers", "--from", "4", "--dry-run");
+        CliRun run = run("groups", "seek", "workers", "--at", "4", "--dry-run");
 
         assertThat(run.out()).contains("workers  0000000000000009  0000000000000004       5");
         assertThat(run.err()).contains("nothing was changed (--dry-run)");

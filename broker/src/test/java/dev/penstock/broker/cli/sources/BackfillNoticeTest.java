@@ -87,14 +87,14 @@ class BackfillNoticeTest extends OnFakeApi {
     void shouldNotAskAboutABackfillForOneGroup() {
         answering("n", "backfill start t1.orders --source main --group g");
         answering("n", "groups create g --backfill");
-        answering("n", "webhooks add g http://127.0.0.1:1/ --exclusive-backfill");
+        answering("n", "webhooks add g http://127.0.0.1:1/ --backfill");
 
         assertThat(questions).isEmpty();
         assertThat(api.asked())
                 .satisfiesExactly(
                         start -> assertThat(start).startsWith(START).contains("\"group\":\"g\""),
-                        group -> assertThat(group).contains("\"exclusive_backfill\":true"),
-                        webhook -> assertThat(webhook).contains("\"exclusive_backfill\":true"));
+                        group -> assertThat(group).contains("\"backfill\":true"),
+                        webhook -> assertThat(webhook).contains("\"backfill\":true"));
     }
 
     @Test

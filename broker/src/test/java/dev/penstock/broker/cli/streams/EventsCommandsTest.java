@@ -77,7 +77,7 @@ class EventsCommandsTest extends OnTestNode {
             delimiter = '|',
             value = {
                 "events | 3210",
-                "events --oldest-first --offset 2 | 23",
+                "events --oldest-first --at 2 | 23",
                 "events --time 2026-11-21T10:00:01Z --table public.orders | 20",
                 "events --lsn 0/2100 --oldest-first --action insert | 1",
                 "events --where record.status=='paid' | 2",
@@ -99,20 +99,20 @@ class EventsCommandsTest extends OnTestNode {
         assertThat(run("events --limit 2 --json").out()).endsWith("\"next\":\"0000000000000001\"}\n");
         assertThat(run("events --id 2").out()).contains("\"status\":\"paid\"");
         assertThat(run("events --id 9").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(run("events --offset 1 --lsn 0/1").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run("events --at 1 --lsn 0/1").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("events --id 1 --table public.orders").exitCode()).isEqualTo(ExitCode.USAGE);
     }
 
     @Test
     void shouldExplainAGroupAndDiscardItsMessage() {
-        run("groups create workers --start earliest --max-deliveries 1 --where record.status=='new'");
+        run("groups create workers --at earliest --max-deliveries 1 --where record.status=='new'");
         PenstockClient library = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
         library.nack("workers", ServedGroups.receipts(node.groups.receive("workers", 2)), Duration.ZERO, "no customer");
 
         assertThat(run("groups messages workers").out()).contains("last error: no customer");
         assertThat(run("trace 2 --group workers --state not_matched").out())
                 .contains("condition: record.status=='new'");
-        assertThat(run("groups seek workers --from earliest --dry-run").err())
+        assertThat(run("groups seek workers --at earliest --dry-run").err())
                 .contains("its filter selects 2 events from there on; 2 would come again");
         assertThat(run("groups discard workers 0").out()).isEqualTo("discarded 1\n");
         assertThat(run("groups discard workers 0").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
@@ -164,7 +164,7 @@ class EventsCommandsTest extends OnTestNode {
             assertThatThrownBy(() -> java.json("/v1/streams/main" + route)).hasMessageContaining("'after'");
         }
         for (String command : List.of(
-                "tail main --at 1 --after 1", "groups seek g --to 1 --after 1", "replay g", "events --after -15m")) {
+                "tail main --at 1 --after 1", "groups seek g --at 1 --after 1", "replay g", "events --after -15m")) {
             assertThat(run(command).err()).as(command).contains("expected", "--after");
         }
     }

@@ -61,7 +61,7 @@ class TailCommandTest extends OnFakeApi {
             Restores.diverge(node.stored);
             node.groups.insert(1);
 
-            CliRun run = tail(node, "--from 2023-01-01T00:00:00Z --limit 6");
+            CliRun run = tail(node, "--at 2023-01-01T00:00:00Z --limit 6");
 
             assertThat(run.out()).as(run.err()).hasLineCount(6).contains(Long.toString(Restores.JUMP));
         }
@@ -70,11 +70,11 @@ class TailCommandTest extends OnFakeApi {
     @Test
     void shouldPrintOnlyWhatTheFilterSelects() throws IOException {
         try (TestNode node = nodeWithTwoTables()) {
-            assertThat(offsets(tail(node, "--from earliest --table public.orders --limit 3")))
+            assertThat(offsets(tail(node, "--at earliest --table public.orders --limit 3")))
                     .containsExactly(0, 1, 4);
-            assertThat(offsets(tail(node, "--from 2 --where record.amount>100 --limit 2")))
+            assertThat(offsets(tail(node, "--at 2 --where record.amount>100 --limit 2")))
                     .containsExactly(2, 4);
-            assertThat(offsets(tail(node, "--from 0 --table public.orders --where record.amount>100 --limit 2")))
+            assertThat(offsets(tail(node, "--at 0 --table public.orders --where record.amount>100 --limit 2")))
                     .containsExactly(1, 4);
         }
     }
@@ -82,7 +82,7 @@ class TailCommandTest extends OnFakeApi {
     @Test
     void shouldPrintEventsAsTheTransformLeavesThem() throws IOException {
         try (TestNode node = nodeWithTwoTables()) {
-            String first = "--from earliest --table public.orders --limit 1 ";
+            String first = "--at earliest --table public.orders --limit 1 ";
 
             assertThat(tail(node, first + "--mask *.*=amount").out()).endsWith("{\"amount\":\"***\"}\n");
             assertThat(tail(node, first + "--format row").out()).isEqualTo("{\"amount\":50}\n");
@@ -162,7 +162,7 @@ class TailCommandTest extends OnFakeApi {
                             PenstockCommand.class.getName(),
                             "tail",
                             "main",
-                            "--from=4",
+                            "--at=4",
                             "--table=public.orders",
                             "--url=" + node.uri(),
                             "--token=" + TOKEN)

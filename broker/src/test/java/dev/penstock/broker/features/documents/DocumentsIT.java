@@ -124,7 +124,7 @@ class DocumentsIT {
 
     @Test
     void shouldDeliverDocumentsToAGroupThatNamesThem() throws Exception {
-        assertThat(run("groups create search --table documents.order_docs --start earliest")
+        assertThat(run("groups create search --table documents.order_docs --at earliest")
                         .err())
                 .doesNotContain("warning");
 
@@ -143,7 +143,7 @@ class DocumentsIT {
     @ParameterizedTest
     @CsvSource({"plain, ''", "of-schema, ' --table documents.*'", "of-all, ' --table *.*'"})
     void shouldGiveOtherGroupsOnlyTheRealTables(String group, String filter) throws Exception {
-        output("groups create " + group + " --start earliest" + filter);
+        output("groups create " + group + " --at earliest" + filter);
 
         assertThat(post("/v1/groups/" + group + "/receive", "{'max':1000,'wait':'20s'}")
                         .findValuesAsText("table"))
@@ -158,7 +158,7 @@ class DocumentsIT {
             grant select on labels to public; alter publication penstock add table labels""");
         output("documents add labels --root public.labels");
         awaitLive("labels");
-        output("groups create printer --table documents.labels --start latest");
+        output("groups create printer --table documents.labels --at latest");
 
         cluster.postgres().execute("alter table labels alter name type text using upper(name)");
 

@@ -62,7 +62,7 @@ class TimersIT {
         CliRun shown = run("timers show unpaid");
         assertThat(shown.out()).containsPattern("next: 2999-01-01T00:30:00\\S*Z  id=3");
         assertThat(shown.err()).isEmpty();
-        assertThat(run("groups create mails --table timers.unpaid --start earliest")
+        assertThat(run("groups create mails --table timers.unpaid --at earliest")
                         .exitCode())
                 .isZero();
 
