@@ -221,7 +221,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/groups/{group}:
     get:
       operationId: describeGroup
@@ -303,7 +303,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.GROUP_CHANGED.UPGRADE_UNFINISHED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
     delete:
       operationId: deleteGroup
       tags:
@@ -1608,7 +1608,7 @@ paths:
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED.SOURCE_UNAVAILABLE"
     patch:
       operationId: updateStream
       tags:
@@ -1724,7 +1724,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/streams/{stream}/events:
     get:
       operationId: readEvents
@@ -2174,7 +2174,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/transforms/test:
     post:
       operationId: testTransform
@@ -2211,7 +2211,7 @@ paths:
         "410":
           $ref: "#/components/responses/Problem.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/streams/{stream}/rows:
     get:
       operationId: readRowHistory
@@ -4223,7 +4223,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.SOURCE_CONFLICT.BACKFILL_EXISTS"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
     get:
       operationId: listBackfills
       tags:
@@ -5430,7 +5430,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.GROUP_EXISTS.GROUP_LIMIT.MASTER_KEY.UPGRADE_UNFINISHED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/webhooks/test:
     post:
       operationId: testEndpoint
@@ -5578,7 +5578,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.GROUP_CHANGED.MASTER_KEY.UPGRADE_UNFINISHED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/webhooks/{webhook}/pause:
     post:
       operationId: pauseWebhook
@@ -5917,7 +5917,7 @@ paths:
         "403":
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/resources/plan:
     post:
       operationId: planResources
@@ -5954,7 +5954,7 @@ paths:
         "413":
           $ref: "#/components/responses/Problem.BODY_TOO_LARGE"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/resources/apply:
     post:
       operationId: applyResources
@@ -5991,7 +5991,7 @@ paths:
         "413":
           $ref: "#/components/responses/Problem.BODY_TOO_LARGE"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/sink-types:
     get:
       operationId: listSinkTypes
@@ -6099,7 +6099,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.GROUP_EXISTS.GROUP_LIMIT.MASTER_KEY.UPGRADE_UNFINISHED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/sinks/test:
     post:
       operationId: testDestination
@@ -6133,7 +6133,7 @@ paths:
         "403":
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/sinks/{sink}:
     get:
       operationId: showSink
@@ -6247,7 +6247,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.GROUP_CHANGED.MASTER_KEY.UPGRADE_UNFINISHED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/sinks/{sink}/pause:
     post:
       operationId: pauseSink
@@ -6510,7 +6510,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/sinks/{sink}/attempts:
     get:
       operationId: listSinkAttempts
@@ -7573,8 +7573,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.NO_LEADER.OVERLOADED:
-      description: The cluster has no leader at the moment (`NO_LEADER`). The node is overloaded (`OVERLOADED`).
+    Problem.NO_LEADER.OVERLOADED.SOURCE_UNAVAILABLE:
+      description: The cluster has no leader at the moment (`NO_LEADER`). The node is overloaded (`OVERLOADED`). The source database does not answer (`SOURCE_UNAVAILABLE`).
       headers:
         Retry-After:
           description: The seconds to wait before the request is repeated.
@@ -7584,8 +7584,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.NO_LEADER.OVERLOADED.SOURCE_UNAVAILABLE:
-      description: The cluster has no leader at the moment (`NO_LEADER`). The node is overloaded (`OVERLOADED`). The source database does not answer (`SOURCE_UNAVAILABLE`).
+    Problem.NO_LEADER.OVERLOADED:
+      description: The cluster has no leader at the moment (`NO_LEADER`). The node is overloaded (`OVERLOADED`).
       headers:
         Retry-After:
           description: The seconds to wait before the request is repeated.

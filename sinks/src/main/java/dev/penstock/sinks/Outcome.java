@@ -125,6 +125,11 @@ public record Outcome(
         return fault == Fault.NONE;
     }
 
+    /** Returns the same outcome, for a destination that had taken the connection and has then not responded in time. */
+    public Outcome timedOut() {
+        return new Outcome(fault, failure.coded(Failure.Code.TIMED_OUT), counts, retryAfterMillis, response);
+    }
+
     public Outcome with(Response got) {
         return new Outcome(fault, failure, counts, retryAfterMillis, Optional.of(got));
     }

@@ -25,12 +25,12 @@ public interface SourceView {
         return published(source);
     }
 
-    /** Completes when {@link #published} has been read again; late or never if the source stops meanwhile. */
+    /** Completes when {@link #published} has been read again, or when the source does not stream. */
     default CompletableFuture<Void> refreshPublished(String source) {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Returns whether {@link #published} is about to be known, because the source is new or this node has just begun to lead. */
+    /** Returns whether the source is making its first connection, because it is new or this node has just begun to lead. */
     default boolean isOpening(String source) {
         return false;
     }

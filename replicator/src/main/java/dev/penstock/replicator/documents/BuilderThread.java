@@ -110,7 +110,7 @@ final class BuilderThread {
                 ports.source().release();
                 outbox().await(ports.largeTurn().isMine() || builder.holdsManyLinks());
             } catch (BackfillRefused refused) {
-                if (hasOtherNames(state.get().definition(), today)) {
+                if (mayHaveOtherNames(state.get().definition(), today)) {
                     return;
                 }
                 throw refused;
@@ -121,15 +121,16 @@ final class BuilderThread {
         }
     }
 
-    /** The catalog has a rename before the versions do. */
-    private boolean hasOtherNames(DocumentDefinition written, DocumentDefinition tried)
+    /** The catalog has a rename before the versions do. Without a look at it nothing is certain, so the builder tries again. */
+    private boolean mayHaveOtherNames(DocumentDefinition written, DocumentDefinition tried)
             throws SourceFault, BackfillRefused, InterruptedException {
         ports.source().release();
         ports.largeTurn().leave();
         try {
             ports.catalogLook().get().get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("The documents {} are judged by the stored versions", name);
+            LOG.debug("The documents {} are tried again, because the catalog was not read in time", name);
+            return true;
         }
         return !ports.documents().today(written).equals(tried);
     }

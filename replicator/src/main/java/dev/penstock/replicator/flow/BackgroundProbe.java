@@ -1,6 +1,7 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.ForeignText;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,11 @@ final class BackgroundProbe<T> {
         return response != null;
     }
 
+    /** True while a result or a failure waits. */
+    boolean hasEnded() {
+        return response != null && response.isDone();
+    }
+
     void ask(Asking<T> asking) {
         CompletableFuture<T> asked = new CompletableFuture<>();
         response = asked;
@@ -52,6 +58,13 @@ final class BackgroundProbe<T> {
         } catch (RejectedExecutionException closed) {
             asked.completeExceptionally(closed);
         }
+    }
+
+    /** Returns whether the query has ended, and has run out of time. Its failure is yet to be taken. */
+    boolean hasTimedOut() {
+        return response != null
+                && response.isCompletedExceptionally()
+                && Failure.thrown(response.exceptionNow()).isTimeout();
     }
 
     /** Takes the result once; empty while there is none, and after a failure. */

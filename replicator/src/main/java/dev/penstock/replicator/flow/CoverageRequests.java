@@ -31,6 +31,15 @@ final class CoverageRequests {
         return served != null;
     }
 
+    /** The query has run out of time, so those whom it was to serve wait for the next one. */
+    void postpone() {
+        CompletableFuture<Void> unserved = served;
+        served = null;
+        if (unserved != null) {
+            CompletableFuture<?> unused = add().thenAccept(unserved::complete);
+        }
+    }
+
     /** The query has ended, and the source's status has its result if there is one. */
     void end() {
         if (served != null) {

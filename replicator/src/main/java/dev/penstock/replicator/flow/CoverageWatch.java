@@ -50,6 +50,7 @@ final class CoverageWatch {
     private final Interval pace = new Interval();
     private final CoverageRequests requests = new CoverageRequests();
     private boolean altered;
+    private boolean hasTimedOut;
     private long askedNanos;
     /** Tables in the log at the time of the query. */
     private Set<String> reported = Set.of();
@@ -91,7 +92,13 @@ final class CoverageWatch {
                 ask(nowNanos);
             }
         }
-        question.take().ifPresent(this::take);
+        if (question.hasEnded()) {
+            hasTimedOut = question.hasTimedOut();
+            if (hasTimedOut) {
+                requests.postpone();
+            }
+            question.take().ifPresent(this::take);
+        }
         if (requests.areServed() && !question.isOpen()) {
             wake.run();
         }
@@ -100,7 +107,7 @@ final class CoverageWatch {
     private long intervalNanos() {
         int tables = coverage.tables().size();
         return requests.areWaiting()
-                ? tables * REQUESTED_NANOS_PER_TABLE
+                ? Math.max(hasTimedOut ? ALTERED_INTERVAL_NANOS : 0, tables * REQUESTED_NANOS_PER_TABLE)
                 : Math.max(altered ? ALTERED_INTERVAL_NANOS : INTERVAL_NANOS, tables * NANOS_PER_TABLE);
     }
 

@@ -90,7 +90,7 @@ public final class Replicator implements AutoCloseable {
 
     /**
      * Reads the publication again. Completes on the source's thread when the status has the result, at once if the source
-     * does not stream, and late or never if it stops meanwhile. From any thread.
+     * does not stream, and late or never if it stops meanwhile. A query that runs out of time is repeated. From any thread.
      */
     public CompletableFuture<Void> refreshCoverage() {
         return loop.refreshCoverage();

@@ -129,7 +129,9 @@ final class PgProbe implements SourceProbe {
         try {
             return publication == null ? new Coverage(List.of(), List.of()) : publication.coverage(known, patterns);
         } catch (SourceFault e) {
-            close();
+            if (!SqlFaults.isLocked(e.getCause())) {
+                close();
+            }
             throw e;
         }
     }

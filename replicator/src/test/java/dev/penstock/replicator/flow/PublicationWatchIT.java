@@ -7,10 +7,15 @@ import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.PublicationFacts.Kind;
 import dev.penstock.storage.model.PublicationFacts.Unpublished;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +27,27 @@ class PublicationWatchIT extends PostgresTestBase {
     private static SourceStatus refreshed(Replicator replicator) {
         replicator.refreshCoverage().orTimeout(1, TimeUnit.MINUTES).join();
         return replicator.status();
+    }
+
+    @Test
+    void shouldNotEndALookWithOldColumnsWhileATableWithARowFilterIsLocked() throws SQLException {
+        source.needs(15, "row filters");
+        source.sql("create table t(id int primary key)", "create table busy(id int primary key)");
+        Replicator replicator = source.publish("for table t, busy where (id > 0)");
+        assertThat(refreshed(replicator).coverage().columns().get("x.t")).containsExactly("id");
+        CompletableFuture<Void> look;
+        try (Connection migration = source.connect();
+                Statement sql = migration.createStatement()) {
+            sql.execute("begin; lock table busy");
+            source.sql("alter table t add note text");
+
+            look = replicator.refreshCoverage();
+
+            assertThat(look).failsWithin(Duration.ofSeconds(1)).withThrowableOfType(TimeoutException.class);
+        }
+
+        assertThat(look).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(replicator.status().coverage().columns().get("x.t")).containsExactly("id", "note");
     }
 
     @ParameterizedTest

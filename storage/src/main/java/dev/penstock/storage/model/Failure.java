@@ -31,7 +31,9 @@ public record Failure(Code code, String sentence, String whole) implements Seria
         /** A search index cannot change the types of its fields. */
         FIELD_TYPES,
         /** A statement of a migration has failed at the destination. */
-        MIGRATION_STATEMENT
+        MIGRATION_STATEMENT,
+        /** A server that had taken the connection has not responded in time, so nothing is known of what it was asked. */
+        TIMED_OUT
     }
 
     /** An exception that knows which part of its message is ours. */
@@ -92,6 +94,10 @@ public record Failure(Code code, String sentence, String whole) implements Seria
     /** Edits both texts alike, for example to shorten them. */
     public Failure map(UnaryOperator<String> edit) {
         return new Failure(code, edit.apply(sentence), edit.apply(whole));
+    }
+
+    public boolean isTimeout() {
+        return code == Code.TIMED_OUT;
     }
 
     public boolean isEmpty() {

@@ -66,6 +66,11 @@ final class RedactingSink implements Inspector {
     }
 
     @Override
+    public CompletableFuture<Outcome> inspect(List<SinkEvent> samples) {
+        return redacted(call(secrets, () -> Inspector.inspect(sink, samples)), this::redacted);
+    }
+
+    @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
         return redacted(
                 call(secrets, () -> sink.send(batch)),

@@ -15,9 +15,6 @@ import java.util.Optional;
 /** Refuses a sink whose destination would end with wrong or missing data. Pure; its methods throw {@link Refused}. */
 final class SinkAdmission {
 
-    /** A creation must be answered before its client gives up. A test of many tables looks at the first ones. */
-    static final long INSPECTION_MILLIS = 8_000;
-
     private SinkAdmission() {}
 
     /** @param before the sink's present settings, whose risks it keeps running */
@@ -31,10 +28,24 @@ final class SinkAdmission {
                 .toList());
     }
 
-    /** Any other failure of the test passes, because the running sink waits at it and raises an alert. */
+    static Refused stillInspecting() {
+        return new Refused(
+                ErrorCode.OVERLOADED,
+                "the sink is not created yet, because its destination is still being inspected; try again");
+    }
+
+    /** A timeout decides nothing. Any other failure of the test passes, because the running sink waits at it and raises an alert. */
     static void checkDestination(SinkTester.Tested tested, GroupConfig group) {
-        if (tested.outcome().failure().code() == Failure.Code.DROPS_MESSAGES) {
-            throw new Refused(ErrorCode.INVALID_REQUEST, tested.outcome().failure());
+        Failure failure = tested.outcome().failure();
+        if (failure.isTimeout()) {
+            throw new Refused(
+                    ErrorCode.OVERLOADED,
+                    Failure.of("the sink is not created, because its destination could not be inspected in time")
+                            .citing(failure)
+                            .then("; try again, or raise its timeout"));
+        }
+        if (failure.code() == Failure.Code.DROPS_MESSAGES) {
+            throw new Refused(ErrorCode.INVALID_REQUEST, failure);
         }
         refuse(unaccepted(tested.hazards(), group));
     }

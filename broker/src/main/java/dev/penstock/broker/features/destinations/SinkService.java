@@ -7,6 +7,7 @@ import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
@@ -17,7 +18,6 @@ import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.sinks.types.settings.MigrationField;
 import dev.penstock.sinks.types.settings.SinkFields;
-import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.CopySettings;
 import dev.penstock.sinks.types.spi.Destination;
 import dev.penstock.sinks.types.spi.SinkConfig;
@@ -35,6 +35,7 @@ import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +80,7 @@ public final class SinkService {
     private final SinkDestinations destinations;
     private final CopyRecords copies;
     private final SinkTester tester = new SinkTester();
+    private final Looks<SinkTester.Tested> inspections = new Looks<>();
     private volatile Function<StoredSink, CompletableFuture<List<String>>> preview =
             sink -> CompletableFuture.completedFuture(List.of());
     private final Map<Integer, List<String>> warnings = new ConcurrentHashMap<>();
@@ -149,26 +151,25 @@ public final class SinkService {
                 .toList();
     }
 
-    /** Refuses a new sink as {@link #check} does, and also if its destination would silently lose or change what it gets. */
-    public CompletableFuture<Void> admit(Wanted sink, Supplier<CompletableFuture<Published>> publication) {
+    /**
+     * Refuses a new sink as {@link #check} does, and also if its destination would silently lose or change what it gets.
+     *
+     * @param request equals that of a repetition, which takes over an inspection that has outlasted the wait
+     */
+    public CompletableFuture<Void> admit(Wanted sink, Published published, Object request, Duration wait) {
         check(sink);
         SinkConfig config = config(sink, sink.values);
         if (!sink.type.needsInspection(config)) {
             return CompletableFuture.completedFuture(null);
         }
-        Destination destination = destinations.of(
-                sink.type,
-                config(
-                        sink,
-                        sink.values.with(
-                                SinkSettings.TIMEOUT,
-                                Math.min(config.timeoutMillis(), SinkAdmission.INSPECTION_MILLIS))));
-        return publication
-                .get()
-                .thenCompose(published -> tester.test(
-                        destination,
-                        SampleEvents.of(sink.stream, sink.group, published),
-                        SinkAdmission.INSPECTION_MILLIS))
+        return inspections
+                .await(
+                        request,
+                        wait,
+                        () -> tester.inspect(
+                                destinations.of(sink.type, config),
+                                SampleEvents.of(sink.stream, sink.group, published)),
+                        SinkAdmission::stillInspecting)
                 .thenAccept(tested -> SinkAdmission.checkDestination(tested, sink.group));
     }
 

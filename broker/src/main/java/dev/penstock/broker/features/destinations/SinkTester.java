@@ -27,6 +27,9 @@ public final class SinkTester {
     /** The test of a sink that blocks or is not saved takes at most this long, whatever its timeout is. */
     public static final long MAX_MILLIS = 60_000;
 
+    /** An inspection outlasts its request, but must not keep a thread for ever. */
+    private static final long MAX_INSPECTION_MILLIS = 15 * 60_000;
+
     /** A test that ignores its interrupt keeps its thread, so their number is limited. */
     static final int MAX_TESTS = 16;
 
@@ -43,14 +46,30 @@ public final class SinkTester {
 
     private final Semaphore room = new Semaphore(MAX_TESTS);
 
+    private interface Trial {
+        CompletableFuture<Outcome> run(Sink sink) throws Exception;
+    }
+
     /** @param maxMillis the limit for a sink that does not block, which keeps its own timeout by itself */
     CompletableFuture<Tested> test(Destination destination, List<SinkEvent> samples, long maxMillis) {
+        long limitMillis = destination.limits().blocks()
+                ? Math.min(MAX_MILLIS, destination.limits().timeoutMillis())
+                : maxMillis;
+        return run(destination, sink -> sink.check(samples), limitMillis);
+    }
+
+    /** Tests all that the samples name, also if that takes minutes, while each call to the destination has the sink's timeout. */
+    CompletableFuture<Tested> inspect(Destination destination, List<SinkEvent> samples) {
+        return run(destination, sink -> Inspector.inspect(sink, samples), MAX_INSPECTION_MILLIS);
+    }
+
+    private CompletableFuture<Tested> run(Destination destination, Trial trial, long limitMillis) {
         long began = System.nanoTime();
         Findings found = new Findings(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
         CompletableFuture<Outcome> checked = destination.limits().blocks()
-                ? onThread(destination, samples, found)
-                : check(destination, samples, found)
-                        .completeOnTimeout(late(maxMillis), maxMillis, TimeUnit.MILLISECONDS);
+                ? onThread(destination, trial, found, limitMillis)
+                : check(destination, trial, found)
+                        .completeOnTimeout(late(limitMillis), limitMillis, TimeUnit.MILLISECONDS);
         return checked.thenApply(outcome -> new Tested(
                 destination.address(),
                 outcome,
@@ -60,13 +79,14 @@ public final class SinkTester {
     }
 
     private static Outcome late(long limitMillis) {
-        return Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis));
+        return Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis))
+                .timedOut();
     }
 
-    private static CompletableFuture<Outcome> check(Destination destination, List<SinkEvent> samples, Findings found) {
+    private static CompletableFuture<Outcome> check(Destination destination, Trial trial, Findings found) {
         Sink sink = destination.sinks().get();
         try {
-            return sink.check(samples)
+            return trial.run(sink)
                     .exceptionally(failure -> Outcome.unavailable(String.valueOf(failure.getCause())))
                     .whenComplete((outcome, failure) -> {
                         found.addFrom(sink);
@@ -80,15 +100,15 @@ public final class SinkTester {
         }
     }
 
-    private CompletableFuture<Outcome> onThread(Destination destination, List<SinkEvent> samples, Findings found) {
+    private CompletableFuture<Outcome> onThread(
+            Destination destination, Trial trial, Findings found, long limitMillis) {
         if (!room.tryAcquire()) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.OVERLOADED, MAX_TESTS + " tests of sinks are waiting for their destinations; try again"));
         }
-        long limitMillis = Math.min(MAX_MILLIS, destination.limits().timeoutMillis());
         Outcome late = late(limitMillis);
         CompletableFuture<Outcome> checked = new CompletableFuture<>();
-        Thread thread = new Thread(() -> checkAndWait(destination, samples, found, checked), "penstock-sink-test");
+        Thread thread = new Thread(() -> checkAndWait(destination, trial, found, checked), "penstock-sink-test");
         thread.setDaemon(true);
         thread.start();
         return checked.completeOnTimeout(late, limitMillis, TimeUnit.MILLISECONDS)
@@ -100,11 +120,11 @@ public final class SinkTester {
     }
 
     private void checkAndWait(
-            Destination destination, List<SinkEvent> samples, Findings found, CompletableFuture<Outcome> checked) {
+            Destination destination, Trial trial, Findings found, CompletableFuture<Outcome> checked) {
         try {
             Sink sink = destination.sinks().get();
             try {
-                Outcome outcome = sink.check(samples).get();
+                Outcome outcome = trial.run(sink).get();
                 found.addFrom(sink);
                 checked.complete(outcome);
             } catch (ExecutionException e) {

@@ -1,7 +1,9 @@
 package dev.penstock.broker.features.sources;
 
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.replicator.feed.BackfillTarget;
 import dev.penstock.storage.machine.MachineView;
@@ -9,15 +11,15 @@ import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * Asks Postgres which tables a backfill would read, and refuses one that is certain to fail. If Postgres does not answer, nothing is
+ * Asks Postgres which tables a backfill would read, and refuses one that is certain to fail. If Postgres is down, nothing is
  * certain, so the backfill is queued and waits for its source. Thread-safe.
  */
 public final class BackfillCheck {
@@ -40,6 +42,7 @@ public final class BackfillCheck {
         }
     }
 
+    private final Looks<Found> looks = new Looks<>();
     private final AppliedState state;
     private volatile BiFunction<String, List<TableName>, CompletableFuture<List<BackfillTarget>>> catalog =
             (source, tables) -> CompletableFuture.failedFuture(
@@ -51,10 +54,25 @@ public final class BackfillCheck {
 
     /** The doctor is made after the service of backfills. */
     public void askThrough(SourceDoctor doctor) {
-        catalog = doctor::backfillTargets;
+        askThrough(doctor::backfillTargets);
     }
 
-    /** Blocks on the store, but not on Postgres. The future does not fail. */
+    void askThrough(BiFunction<String, List<TableName>, CompletableFuture<List<BackfillTarget>>> targets) {
+        catalog = targets;
+    }
+
+    /** Like {@link #find}, but fails with a temporary refusal if Postgres has not responded within {@link #PATIENCE_MILLIS}. */
+    public CompletableFuture<Found> findInTime(String source, List<String> tables, boolean ofPattern) {
+        return looks.await(
+                List.of(source, tables, ofPattern),
+                Duration.ofMillis(PATIENCE_MILLIS),
+                () -> find(source, tables, ofPattern),
+                () -> new Refused(
+                        ErrorCode.SOURCE_UNAVAILABLE,
+                        "Postgres has not yet said which tables the backfill would read; try again"));
+    }
+
+    /** Blocks on the store, but not on Postgres. The future fails with a temporary refusal if a statement runs out of time. */
     public CompletableFuture<Found> find(String source, List<String> tables, boolean ofPattern) {
         List<TableName> names = tables.stream().map(TableName::parse).toList();
         List<BackfillTarget> unchecked;
@@ -68,8 +86,13 @@ public final class BackfillCheck {
                     .isPresent();
         }
         return (asks ? catalog.apply(source, names) : CompletableFuture.completedFuture(unchecked))
-                .exceptionally(unreachable -> unchecked)
-                .completeOnTimeout(unchecked, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    Refused refused = CommandExecutor.refusalOf(failure);
+                    if (refused.failure().isTimeout() || refused.code() == ErrorCode.OVERLOADED) {
+                        throw refused;
+                    }
+                    return unchecked;
+                })
                 .thenApply(targets -> new Found(targets, ofPattern));
     }
 

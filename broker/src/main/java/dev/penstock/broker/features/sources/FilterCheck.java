@@ -1,7 +1,10 @@
 package dev.penstock.broker.features.sources;
 
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Looks;
+import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.base.ports.SourceView.Published;
@@ -40,16 +43,12 @@ import java.util.stream.Stream;
  */
 public final class FilterCheck {
 
-    /** Postgres does not list the publication while one of its tables is locked. */
-    private static final long REFRESH_TIMEOUT_MILLIS = 2_000;
-
-    /** A request waits this long for a source that is connecting. After that its reader is judged by the stored tables. */
-    private static final long OPENING_MILLIS = 5_000;
-
-    public static final Duration LONGEST_REFRESH = Duration.ofMillis(OPENING_MILLIS + REFRESH_TIMEOUT_MILLIS);
+    /** A look at the publication is given up after this time, and the next request begins another one. */
+    private static final Duration LONGEST_LOOK = Duration.ofMinutes(1);
 
     private static final long POLL_MILLIS = 50;
 
+    private final Looks<Void> looks = new Looks<>();
     private final SourceView sources;
     private final CompiledFilters filters;
     private final Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions;
@@ -75,21 +74,45 @@ public final class FilterCheck {
     }
 
     /**
-     * Reads the publication again, because a filter often follows a migration at once. Completes on a thread that must
-     * not be kept busy, at the latest after a timeout.
+     * Reads the publication again, because a filter often follows a migration at once. Completes on a thread that must not be kept
+     * busy. Fails with a temporary refusal if the source is still connecting after the wait, or Postgres has not responded.
+     *
+     * @param request equals that of a repetition, which takes over a look that was late
      */
-    public CompletableFuture<Void> refresh(String source) {
-        return opened(source, OPENING_MILLIS / POLL_MILLIS)
-                .thenCompose(open -> sources.refreshPublished(source)
-                        .completeOnTimeout(null, REFRESH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+    public CompletableFuture<Void> refresh(String source, Object request, Duration wait) {
+        return looks.await(List.of(source, request), wait, () -> look(source), () -> tryAgain(source));
     }
 
-    private CompletableFuture<Boolean> opened(String source, long polls) {
-        return polls > 0 && sources.isOpening(source)
-                ? new CompletableFuture<Long>()
-                        .completeOnTimeout(polls - 1, POLL_MILLIS, TimeUnit.MILLISECONDS)
-                        .thenCompose(left -> opened(source, left))
-                : CompletableFuture.completedFuture(true);
+    /** The same for a plan, which blocks. */
+    public void awaitRefresh(String source) {
+        Looks.within(Looks.WAIT_OF_PLAN, look(source), () -> tryAgain(source)).join();
+    }
+
+    private CompletableFuture<Void> look(String source) {
+        return Looks.within(LONGEST_LOOK, look(source, LONGEST_LOOK.toMillis() / POLL_MILLIS), () -> tryAgain(source));
+    }
+
+    /** A source can begin to connect again during the look, for example because its settings have changed. */
+    private CompletableFuture<Void> look(String source, long polls) {
+        if (polls == 0) {
+            return CompletableFuture.failedFuture(tryAgain(source));
+        }
+        if (sources.isOpening(source)) {
+            return new CompletableFuture<Long>()
+                    .completeOnTimeout(polls - 1, POLL_MILLIS, TimeUnit.MILLISECONDS)
+                    .thenCompose(left -> look(source, left));
+        }
+        return sources.refreshPublished(source)
+                .thenCompose(read ->
+                        sources.isOpening(source) ? look(source, polls - 1) : CompletableFuture.completedFuture(null));
+    }
+
+    private static Refused tryAgain(String source) {
+        return new Refused(
+                ErrorCode.SOURCE_UNAVAILABLE,
+                "the tables of source '" + source
+                        + "' have not been read in time, because it is still connecting, Postgres is slow,"
+                        + " or a table with a row filter is locked; try again");
     }
 
     public ReaderAdmission admission() {
@@ -261,9 +284,9 @@ public final class FilterCheck {
                 && found.kind() != PublicationFacts.Kind.BY_ROOT;
     }
 
-    /** Completes with the publication after a {@link #refresh}. */
-    public CompletableFuture<Published> fresh(String source) {
-        return refresh(source).thenApply(refreshed -> sources.published(source));
+    /** Returns the publication as the last {@link #refresh} or a later look has found it. */
+    public Published published(String source) {
+        return sources.published(source);
     }
 
     public boolean lacksFullIdentity(String source, String table) {

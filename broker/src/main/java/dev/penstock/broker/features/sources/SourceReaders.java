@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,8 @@ public final class SourceReaders implements SourceView {
     private static final Logger LOG = LoggerFactory.getLogger(SourceReaders.class);
     private static final Set<String> OF_ANOTHER_CLUSTER =
             Set.of(SourceStatus.SLOT_CONTESTED, SourceStatus.SLOT_WATCHED);
+
+    private static final long POLL_MILLIS = 250;
 
     private final CommandSubmitter submitter;
     private final AppliedState state;
@@ -136,8 +139,7 @@ public final class SourceReaders implements SourceView {
         return reading(source)
                 .map(one -> switch (one.status().state()) {
                     case IDLE, CONNECTING -> true;
-                    case STREAMING -> !one.status().coverage().known();
-                    case RETRYING, STOPPED, PAUSED -> false;
+                    case STREAMING, RETRYING, STOPPED, PAUSED -> false;
                 })
                 .orElseGet(() ->
                         sources.toRead().stream().anyMatch(one -> one.name().equals(source)));
@@ -146,8 +148,23 @@ public final class SourceReaders implements SourceView {
     @Override
     public CompletableFuture<Void> refreshPublished(String source) {
         return replicator(source)
-                .map(one -> CompletableFuture.allOf(one.refreshTables(), one.refreshCoverage()))
+                .map(one -> {
+                    CompletableFuture<Void> look = CompletableFuture.allOf(one.refreshTables(), one.refreshCoverage());
+                    endWithStream(source, one, look);
+                    return look;
+                })
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    /** A replicator does not finish a look after its stream has ended. */
+    private void endWithStream(String source, Replicator reader, CompletableFuture<Void> look) {
+        if (!replicator(source).equals(Optional.of(reader))
+                || reader.status().state() != SourceStatus.State.STREAMING) {
+            look.complete(null);
+        } else if (!look.isDone()) {
+            CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS)
+                    .execute(() -> endWithStream(source, reader, look));
+        }
     }
 
     @Override

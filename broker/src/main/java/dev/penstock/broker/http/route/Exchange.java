@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.base.ports.Looks;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.PercentCoding;
 import dev.penstock.broker.http.Request;
@@ -9,6 +10,7 @@ import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.StreamToken;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -126,6 +128,11 @@ public final class Exchange {
     public long leftOf(long waitMillis) {
         long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime()) - Router.SLACK_MILLIS;
         return Math.max(0, Math.min(waitMillis, left));
+    }
+
+    /** Returns how long the handler can wait for a look at another server, so that its own refusal still precedes the deadline. */
+    public Duration waitForLook() {
+        return Duration.ofNanos(Math.clamp((deadlineNanos - System.nanoTime()) / 10 * 9, 0, Looks.WAIT.toNanos()));
     }
 
     void deadlineNanos(long nanos) {

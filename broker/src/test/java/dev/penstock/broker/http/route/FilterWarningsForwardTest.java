@@ -2,11 +2,16 @@ package dev.penstock.broker.http.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.testkit.DelayRelay;
 import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +28,8 @@ class FilterWarningsForwardTest {
     private static final String GOOD =
             "'filter':{'tables':['audit.log'],'actions':['insert'],'where':'record.line == 1'}";
     private static final String WARNING = "did you mean line?";
+
+    private static final String TOKENS = "/v1/streams/main/tokens";
 
     private TestNode leader;
     private TestNode follower;
@@ -99,6 +106,58 @@ class FilterWarningsForwardTest {
 
         assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + GOOD.replace("line", "lien") + "}"))
                 .isEmpty();
+    }
+
+    private void assertTryAgain(String path, String body, String code) throws IOException {
+        try (RawClient client = follower.connect()) {
+            RawClient.RawResponse response = client.call("POST", path, TestNode.ADMIN, body.replace('\'', '"'));
+            assertThat(response.status()).as(response.text()).isEqualTo(503);
+            assertThat(response.text()).contains(code);
+        }
+    }
+
+    @Test
+    void shouldNeitherGrantNorRefuseATokenWhileTheLeaderDoesNotRespond() throws IOException {
+        try (DelayRelay relay = new DelayRelay(leader.uri().getPort(), Duration.ZERO)) {
+            relay.loseResponses();
+            follower.peers.put("n1", URI.create("http://127.0.0.1:" + relay.port()));
+
+            assertTryAgain(TOKENS, "{" + GOOD + "}", "NO_LEADER");
+        }
+        assertTryAgain(TOKENS, "{" + MISSPELT + "}", "NO_LEADER");
+    }
+
+    @Test
+    void shouldStopWaitingForALeaderThatItHasGivenUp() throws IOException {
+        leader.catalogRead = () -> {
+            follower.leader.leaderless();
+            return new CompletableFuture<>();
+        };
+
+        assertTryAgain(TOKENS, "{" + MISSPELT + "}", "the leader was lost");
+    }
+
+    @Test
+    void shouldReadTheCatalogForATransformUntilThatHasSucceeded() throws IOException {
+        String token = "{" + GOOD + ",'transform':{'exclude':{'audit.log':['line']}}}";
+        leader.catalogRead = () -> CompletableFuture.failedFuture(new Refused(ErrorCode.SOURCE_UNAVAILABLE, "late"));
+
+        assertTryAgain(TOKENS, token, "SOURCE_UNAVAILABLE");
+        assertTryAgain(TOKENS, token, "SOURCE_UNAVAILABLE");
+    }
+
+    @Test
+    void shouldJudgeARepeatedRequestByTheLookThatWasLateForTheFirst() throws IOException {
+        String group = "{'name':'g'," + GOOD.replace("line", "lien") + "}";
+        CompletableFuture<Void> look = new CompletableFuture<>();
+        leader.catalogRead = () -> look;
+        assertTryAgain("/v1/groups", group, "SOURCE_UNAVAILABLE");
+
+        leader.catalogRead = CompletableFuture::new;
+        leader.columns = Map.of("audit.log", List.of("id", "line", "lien"));
+        look.complete(null);
+
+        assertThat(warnings("POST", "/v1/groups", group)).isEmpty();
     }
 
     @Test

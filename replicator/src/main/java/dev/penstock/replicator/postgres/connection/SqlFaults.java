@@ -9,12 +9,14 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.PlainTexts;
+import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
@@ -69,6 +71,10 @@ public final class SqlFaults {
                     Lsn.ZERO);
         }
         return of(error, settings, doing);
+    }
+
+    public static boolean isLocked(@Nullable Throwable failure) {
+        return failure instanceof SQLException error && LOCK_NOT_AVAILABLE.equals(error.getSQLState());
     }
 
     public static boolean isTooLargeToSend(SQLException error) {
@@ -296,7 +302,16 @@ public final class SqlFaults {
     }
 
     private static SourceFault retry(String code, Failure failure, SQLException error) {
-        return new SourceFault.Retry(code, failure, error);
+        return new SourceFault.Retry(code, isTimeout(error) ? failure.coded(Failure.Code.TIMED_OUT) : failure, error);
+    }
+
+    /** Returns whether a statement has run out of time. A server that takes no connection is down instead. */
+    private static boolean isTimeout(SQLException error) {
+        return switch (String.valueOf(error.getSQLState())) {
+            case LOCK_NOT_AVAILABLE, "57014" -> true;
+            case "08006" -> error.getCause() instanceof SocketTimeoutException;
+            default -> false;
+        };
     }
 
     /** The server's message on one line, after its SQLSTATE. */

@@ -106,31 +106,30 @@ public final class PgPublication {
                     Set.copyOf(known),
                     patterns.stream().map(TablePattern::text).toList());
             boolean unchanged = !relations.hasChanged(UnpublishedTables.DIGEST) && next.equals(last);
-            if (unchanged || tryRefresh(view, known, patterns)) {
-                basis = next;
+            if (!unchanged) {
+                refresh(view, known, patterns);
             }
+            basis = next;
             return publishedTables;
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up what publication '" + settings.publication() + "' covers");
         }
     }
 
-    /** Postgres locks a table to write its row filter, so the previous result stays valid while such a table is locked. */
-    private boolean tryRefresh(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException {
-        boolean refreshed = false;
+    /** Postgres locks a table to write its row filter, so this fails while such a table is locked, and leaves the connection usable. */
+    private void refresh(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException {
         Queries.script(admin, "set lock_timeout = '50ms'");
         try {
             Coverage now = covers(new PublishedTables(shapes, view), known, patterns);
             // What was derived from an earlier result stays valid as long as it is the same object.
             publishedTables = now.equals(publishedTables) ? publishedTables : now;
-            refreshed = true;
         } catch (SQLException e) {
-            if (!SqlFaults.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
-                throw e;
+            if (SqlFaults.isLocked(e)) {
+                Queries.script(admin, "reset lock_timeout");
             }
+            throw e;
         }
         Queries.script(admin, "reset lock_timeout");
-        return refreshed;
     }
 
     private Coverage covers(PublishedTables published, Set<String> known, List<TablePattern> patterns)

@@ -190,7 +190,12 @@ public record SinkApi(
                         "Change the settings or the filter of a %s. A disabled one stays so until it is resumed.")
                 .body(body)
                 .returns(200, at.type, "Its settings and state.")
-                .fails(GROUP_CHANGED, UPGRADE_UNFINISHED, MASTER_KEY, ErrorCode.RISK_NOT_ACCEPTED)
+                .fails(
+                        GROUP_CHANGED,
+                        UPGRADE_UNFINISHED,
+                        MASTER_KEY,
+                        ErrorCode.RISK_NOT_ACCEPTED,
+                        ErrorCode.SOURCE_UNAVAILABLE)
                 .handleRaw(call -> update(at, at.sink(call), members.apply(call.body())))
                 .around(handler -> fresh().beforeChange(at.noun, groups, readers, handler))
                 .onLeader(Repeat.SAFE);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
@@ -18,6 +19,7 @@ import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.groups.api.ConsumerDefinition;
 import dev.penstock.broker.features.groups.api.ConsumerResources;
+import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.SinkTypes;
@@ -153,7 +155,9 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         if (change.creates()) {
             String stream = sink.text("stream");
             consumers.sources().await(stream, false, run);
-            sinks.admit(wanted(sink), () -> consumers.backfills().filterCheck().fresh(stream))
+            FilterCheck publication = consumers.backfills().filterCheck();
+            publication.awaitRefresh(stream);
+            sinks.admit(wanted(sink), publication.published(stream), sink.members(), Looks.WAIT_OF_PLAN)
                     .join();
             consumers.create(change, consumers.config(sink), run, start -> sinks.create(wanted(sink), start));
             return;

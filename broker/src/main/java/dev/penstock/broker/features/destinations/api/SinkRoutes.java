@@ -13,6 +13,7 @@ import dev.penstock.base.ports.SourceView;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTester;
 import dev.penstock.broker.features.destinations.api.Results.TestResult;
+import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;
@@ -23,6 +24,7 @@ import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Api;
 import dev.penstock.broker.http.route.Call;
+import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
@@ -103,7 +105,8 @@ public final class SinkRoutes {
                                 GROUP_LIMIT,
                                 ErrorCode.RISK_NOT_ACCEPTED,
                                 UPGRADE_UNFINISHED,
-                                MASTER_KEY)
+                                MASTER_KEY,
+                                ErrorCode.SOURCE_UNAVAILABLE)
                         .handleRaw(this::create)
                         .around(handler -> api.fresh().before(handler, api.groups()::state))
                         .onLeader(Repeat.SAFE)
@@ -114,6 +117,7 @@ public final class SinkRoutes {
                                 "Test the destination of a sink that is not saved. It takes a minute at most.")
                         .body(SinkBodies.NewSink.class)
                         .returns(200, TestResult.class, "The result of the test.")
+                        .fails(ErrorCode.SOURCE_UNAVAILABLE)
                         .handle(this::testUnsaved)
                         .onLeader(Repeat.SAFE)
                         .waiting(exchange -> SinkTester.MAX_MILLIS));
@@ -138,6 +142,7 @@ public final class SinkRoutes {
                                 "Test the destination. The changes in the body are tried, and not saved.")
                         .body(SinkBodies.SinkChange.class)
                         .returns(200, TestResult.class, "The result of the test.")
+                        .fails(ErrorCode.SOURCE_UNAVAILABLE)
                         .handle(this::test)
                         .onLeader(Repeat.SAFE)
                         .waiting(exchange -> service.testMillis(exchange.parameter("sink"))),
@@ -188,7 +193,11 @@ public final class SinkRoutes {
         }
         SinkService.Wanted sink =
                 api.requests().creation(body, Optional.empty()).sink();
-        return service.admit(sink, () -> api.backfills().filterCheck().fresh(sink.stream()))
+        return service.admit(
+                        sink,
+                        api.backfills().filterCheck().published(sink.stream()),
+                        body,
+                        call.exchange().waitForLook())
                 .thenComposeAsync(
                         admitted -> api.create(at, body), call.exchange().executor());
     }
@@ -196,21 +205,28 @@ public final class SinkRoutes {
     private CompletableFuture<Reply<TestResult>> testUnsaved(Call<None, SinkBodies.NewSink> call) {
         SinkService.Wanted sink =
                 api.requests().creation(call.body().json(), Optional.of("test")).sink();
-        return withPublication(call, sink.stream(), published -> service.test(sink, published));
+        return withPublication(call, sink.stream(), call.body().json(), published -> service.test(sink, published));
     }
 
     private CompletableFuture<Reply<TestResult>> test(Call<None, SinkBodies.SinkChange> call) {
         StoredSink sink = at.sink(call);
         SinkService.Change change = api.requests().partialChange(call.body().json(), sink);
-        return withPublication(call, sink.stream(), published -> service.test(sink, change, published));
+        return withPublication(
+                call,
+                sink.stream(),
+                List.of(sink.name(), call.body().json()),
+                published -> service.test(sink, change, published));
     }
 
     private CompletableFuture<Reply<TestResult>> withPublication(
-            Call<?, ?> call, String stream, Function<SourceView.Published, CompletableFuture<SinkTester.Tested>> test) {
-        return api.backfills()
-                .filterCheck()
-                .fresh(stream)
-                .thenComposeAsync(test, call.exchange().executor())
+            Call<?, ?> call,
+            String stream,
+            Object request,
+            Function<SourceView.Published, CompletableFuture<SinkTester.Tested>> test) {
+        FilterCheck check = api.backfills().filterCheck();
+        Exchange exchange = call.exchange();
+        return check.refresh(stream, request, exchange.waitForLook())
+                .thenComposeAsync(refreshed -> test.apply(check.published(stream)), exchange.executor())
                 .thenApply(TestResult::of);
     }
 }

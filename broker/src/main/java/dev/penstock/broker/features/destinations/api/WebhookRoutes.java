@@ -116,7 +116,8 @@ public final class WebhookRoutes {
                                 GROUP_LIMIT,
                                 ErrorCode.RISK_NOT_ACCEPTED,
                                 UPGRADE_UNFINISHED,
-                                MASTER_KEY)
+                                MASTER_KEY,
+                                ErrorCode.SOURCE_UNAVAILABLE)
                         .handleRaw(call -> api.create(at, withType(call.body().json())))
                         .around(handler -> api.fresh().before(handler, api.groups()::state))
                         .onLeader(Repeat.NEVER),

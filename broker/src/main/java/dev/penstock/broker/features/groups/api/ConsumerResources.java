@@ -171,9 +171,7 @@ public record ConsumerResources(
         Resource group = change.resource();
         String stream = group.text("stream");
         boolean ordered = config.ordering() == GroupConfig.Ordering.KEY;
-        checks.once(
-                "publication " + stream,
-                () -> backfills.filterCheck().refresh(stream).join());
+        checks.once("publication " + stream, () -> backfills.filterCheck().awaitRefresh(stream));
         checks.require(ordered || config.keyColumns().isEmpty(), "key_columns", "expected 'ordering: key' with it");
         if (!change.creates() || !readsChangedDocuments(config, checks)) {
             checks.attempt("transform", () -> requireNames(change, config));
@@ -262,7 +260,7 @@ public record ConsumerResources(
                 run);
         // The plan could not check the names and the risks if the source is new.
         if (!backfills.filterCheck().knowsTables(stream)) {
-            backfills.filterCheck().refresh(stream).join();
+            backfills.filterCheck().awaitRefresh(stream);
         }
         requireNames(change, config);
         List<String> tables = copiesRows

@@ -137,7 +137,7 @@ record CreationApi(
                                 "Show which tables a backfill would copy, and who would get their rows.")
                         .body(PreviewBackfillRequest.class)
                         .returns(200, BackfillPreview.class, "The tables and the recipients.")
-                        .fails(UNKNOWN_STREAM, ErrorCode.SOURCE_CONFLICT)
+                        .fails(UNKNOWN_STREAM, ErrorCode.SOURCE_CONFLICT, SOURCE_UNAVAILABLE)
                         .handle(call -> preview(call.body()).thenApply(Reply::ok))
                         .onLeader(Repeat.SAFE)
                         .waiting(exchange -> BackfillCheck.PATIENCE_MILLIS));

@@ -63,7 +63,11 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream, b
                 return handler.handle(exchange);
             }
             return readers.read(() -> groups.describe(name))
-                    .thenCompose(found -> check.refresh(found.stream()).thenApply(refreshed -> found))
+                    .thenCompose(found -> check.refresh(
+                                    found.stream(),
+                                    List.of(name, exchange.request().json()),
+                                    exchange.waitForLook())
+                            .thenApply(refreshed -> found))
                     .thenComposeAsync(
                             found -> {
                                 EventFilter filter = wanted.filter()

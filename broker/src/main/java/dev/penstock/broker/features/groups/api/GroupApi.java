@@ -136,7 +136,12 @@ record GroupApi(
                         .parameters(GroupPath.class)
                         .body(Update.class)
                         .returns(200, Group.class, "The changed group.")
-                        .fails(UNKNOWN_GROUP, GROUP_CHANGED, UPGRADE_UNFINISHED, ErrorCode.RISK_NOT_ACCEPTED)
+                        .fails(
+                                UNKNOWN_GROUP,
+                                GROUP_CHANGED,
+                                UPGRADE_UNFINISHED,
+                                ErrorCode.RISK_NOT_ACCEPTED,
+                                ErrorCode.SOURCE_UNAVAILABLE)
                         .handle(call ->
                                 update(call.exchange(), call.parameters().group()))
                         .around(handler -> fresh.beforeChange("group", groups, readers, handler))

@@ -4,6 +4,7 @@ import static dev.penstock.base.ports.ErrorCode.GROUP_EXISTS;
 import static dev.penstock.base.ports.ErrorCode.NOT_READY;
 import static dev.penstock.base.ports.ErrorCode.OVERLOADED;
 import static dev.penstock.base.ports.ErrorCode.SOURCE_CONFLICT;
+import static dev.penstock.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -129,14 +130,15 @@ public final class ResourceRoutes {
                                 "exportResources",
                                 "Export all resources, without defaults and with `true` for each secret.")
                         .returns(200, Sections.class, "The sections of a resource file.")
+                        .fails(SOURCE_UNAVAILABLE)
                         .handleRaw(call -> inTurn(this::export).thenApply(Reply::toResponse))
                         .onLeader(Repeat.SAFE)
-                        .waiting(exchange -> NEW_CLUSTER_WAIT_MILLIS),
+                        .waiting(exchange -> WAIT_MILLIS),
                 API.post("/v1/resources/plan", Access.admin())
                         .named("planResources", "Compare a document with the cluster, and change nothing.")
                         .body(PlanResourcesRequest.class)
                         .returns(200, ResourcePlan.class, "The changes, or else the problems of the document.")
-                        .fails(UPGRADE_UNFINISHED)
+                        .fails(UPGRADE_UNFINISHED, SOURCE_UNAVAILABLE)
                         .handleUnbound(exchange -> inTurn(exchange, PlanResourcesRequest.class, this::checked))
                         .withBatchBody()
                         .onLeader(Repeat.SAFE)
@@ -146,7 +148,7 @@ public final class ResourceRoutes {
                         .named("applyResources", "Give the cluster the resources of a document.")
                         .body(ApplyResourcesRequest.class)
                         .returns(200, ResourcePlan.class, "The changes that were made.")
-                        .fails(GROUP_EXISTS, SOURCE_CONFLICT, UPGRADE_UNFINISHED)
+                        .fails(GROUP_EXISTS, SOURCE_CONFLICT, UPGRADE_UNFINISHED, SOURCE_UNAVAILABLE)
                         .handleUnbound(exchange -> inTurn(exchange, ApplyResourcesRequest.class, this::apply))
                         .withBatchBody()
                         .onLeaderThenHere(Repeat.NEVER)

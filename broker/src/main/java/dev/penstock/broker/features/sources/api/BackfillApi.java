@@ -87,7 +87,11 @@ public final class BackfillApi {
                         .body(StartBackfillRequest.class)
                         .returns(200, Backfill.class, "The same backfill already runs.")
                         .returns(201, Backfill.class, "The backfill is queued.")
-                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP, ErrorCode.RISK_NOT_ACCEPTED)
+                        .fails(
+                                ErrorCode.BACKFILL_EXISTS,
+                                ErrorCode.UNKNOWN_GROUP,
+                                ErrorCode.RISK_NOT_ACCEPTED,
+                                ErrorCode.SOURCE_UNAVAILABLE)
                         .handle(call -> start(call.parameters().source(), call.body()))
                         .waiting(exchange -> BackfillCheck.PATIENCE_MILLIS),
                 ofSource("GET", "/backfills", Access.monitor())
@@ -184,7 +188,7 @@ public final class BackfillApi {
     public static CompletableFuture<Found> find(
             BackfillService backfills, ReaderPool readers, String source, String text) {
         return readers.read(() -> tables(backfills, source, text))
-                .thenCompose(tables -> backfills.check().find(source, tables, isPattern(text)));
+                .thenCompose(tables -> backfills.check().findInTime(source, tables, isPattern(text)));
     }
 
     private static List<String> tables(BackfillService backfills, String source, String text) {

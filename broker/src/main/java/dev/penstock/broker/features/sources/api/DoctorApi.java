@@ -266,8 +266,11 @@ final class DoctorApi {
                 new Existing(call.parameters().source(), call.body().of().tables());
         boolean dryRun = call.body().dryRun();
         return doctor.setFullIdentity(target, call.body().of().as().map(OtherRole::account), dryRun)
-                // The warnings that asked for it end with the response.
-                .thenCompose(statements -> filters.refresh(target.source()).thenApply(refreshed -> statements))
+                // The warnings that asked for it end with the response, or later if Postgres is slow. The change is
+                // made either way.
+                .thenCompose(statements -> filters.refresh(
+                                target.source(), new Object(), call.exchange().waitForLook())
+                        .handle((refreshed, late) -> statements))
                 .thenApplyAsync(
                         statements -> Reply.ok(new FullIdentity(statements, !dryRun, COST_OF_FULL_IDENTITY)),
                         call.exchange().executor());

@@ -121,10 +121,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
             all = view.sources();
         }
         // The consumers of a configured source need today's names too.
-        all.stream()
-                .map(SourceState::name)
-                .filter(sources::isConfigured)
-                .forEach(name -> publications.refresh(name).join());
+        all.stream().map(SourceState::name).filter(sources::isConfigured).forEach(publications::awaitRefresh);
         return added.stream()
                 .filter(source -> !sources.isConfigured(source.name()))
                 .map(this::members)
@@ -151,7 +148,8 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
 
     /** Leaves out the tables that the publication lacks, so that a plan shows them, and has those that it has gained. Waits for Postgres. */
     private List<String> capturedTables(AddedSource source) {
-        Published published = publications.fresh(source.name()).join();
+        publications.awaitRefresh(source.name());
+        Published published = publications.published(source.name());
         List<String> own = source.setup().tables();
         List<String> listed = published.known() ? published.facts().listed() : sources.knownTables(source.name());
         // A source without tables demands a publication that exists, which is better than one that differs from its
@@ -311,7 +309,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
             sources.replace(described(source), newTables(change)).join();
         }
         if (!change.creates()) {
-            publications.refresh(source.name()).join();
+            publications.awaitRefresh(source.name());
         }
     }
 
@@ -351,7 +349,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         while (!isOpen(name, needsTables)) {
             if (run.isLate().getAsBoolean()) {
                 throw new Refused(
-                        ErrorCode.SOURCE_CONFLICT,
+                        ErrorCode.SOURCE_UNAVAILABLE,
                         "the source '" + name + "' is not read yet; 'penstock sources ls' says why");
             }
             LockSupport.parkNanos(POLL_NANOS);

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.planning.GroupFilter;
@@ -26,20 +28,23 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The warnings of a filter and a transform, for a request that any node serves itself. Only the leader knows the publication, and the
- * request must not depend on it: without its answer this node judges by the stored tables. Those may lack the last migration, so a
- * refusal waits for a slow leader. Thread-safe, never blocks.
+ * The warnings of a filter and a transform, for a request that any node serves itself. Only the leader knows the publication. A node that
+ * knows no leader judges by the stored tables, as the leader does for a source that is down. If the leader merely does not respond, the
+ * request fails with a temporary refusal. Thread-safe, never blocks.
  */
 public final class LeaderWarnings {
 
     public static final String PATH = "/internal/filter-warnings";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** The leader responds in time even if its own look at Postgres is late. */
+    private static final Duration TIMEOUT = Looks.WAIT.plusSeconds(1);
 
     /** Above it the leader forgets for which transforms it has read the catalog. */
     private static final int MAX_TRANSFORMS = 1_000;
@@ -50,16 +55,18 @@ public final class LeaderWarnings {
     }
 
     private final Set<String> seenTransforms = ConcurrentHashMap.newKeySet();
+    /** The calls in flight, with the leader to which each has gone. */
+    private final Map<CompletableFuture<JsonNode>, String> calls = new ConcurrentHashMap<>();
+
     private final FilterCheck check;
     private final ReaderPool readers;
     private final LeaderCall leader;
-    private final LeaderCall slowLeader;
 
     public LeaderWarnings(FilterCheck check, ReaderPool readers, LeaderCall.Ports cluster) {
         this.check = check;
         this.readers = readers;
         this.leader = new LeaderCall(cluster, PATH, TIMEOUT, this::check);
-        this.slowLeader = new LeaderCall(cluster, PATH, FilterCheck.LONGEST_REFRESH.plus(TIMEOUT), this::check);
+        cluster.leaders().onChange(this::endCallsToFormerLeaders);
     }
 
     /**
@@ -106,12 +113,28 @@ public final class LeaderWarnings {
         filter.tables().forEach(request.putArray("tables")::add);
         filter.actions().forEach(request.putArray("actions")::add);
         request.set("transform", TransformJson.write(transform));
-        byte[] body = Json.bytes(out -> out.writeTree(request));
-        return leader.ask(body)
-                .exceptionallyCompose(failure -> readers.read(() -> answer(request))
-                        .thenCompose(own -> refuses(own)
-                                ? slowLeader.ask(body).exceptionally(again -> own)
-                                : CompletableFuture.completedFuture(own)));
+        Optional<String> known = knownLeader();
+        if (known.isEmpty()) {
+            return readers.read(() -> answer(request));
+        }
+        CompletableFuture<JsonNode> call =
+                leader.ask(Json.bytes(out -> out.writeTree(request))).copy();
+        calls.put(call, known.get());
+        return call.whenComplete((answer, failure) -> calls.remove(call));
+    }
+
+    private Optional<String> knownLeader() {
+        return leader.ports().leaders().leadership().leader();
+    }
+
+    /** A leader that has vanished never responds, and the repeated request need not wait for it. */
+    private void endCallsToFormerLeaders() {
+        calls.forEach((call, asked) -> {
+            if (!knownLeader().equals(Optional.of(asked))) {
+                call.completeExceptionally(
+                        new Refused(ErrorCode.NO_LEADER, "the leader was lost before it answered; try again"));
+            }
+        });
     }
 
     private static boolean refuses(JsonNode answer) {
@@ -128,21 +151,24 @@ public final class LeaderWarnings {
      * whose names must be stored before a migration changes them.
      */
     private CompletableFuture<JsonNode> check(JsonNode request) {
+        String stream = request.path("stream").asText();
+        JsonNode transform = request.path("transform");
+        String key = stream + transform.toString().hashCode();
+        boolean isFirst = !transform.isEmpty() && !seenTransforms.contains(key);
         return readers.read(() -> answer(request))
-                .thenCompose(answer -> isFirstWithItsTransform(request) || refuses(answer)
-                        ? check.refresh(request.path("stream").asText())
-                                .thenCompose(refreshed -> readers.read(() -> answer(request)))
+                .thenCompose(answer -> isFirst || refuses(answer)
+                        ? check.refresh(stream, request, Looks.WAIT).thenCompose(refreshed -> {
+                            remember(key);
+                            return readers.read(() -> answer(request));
+                        })
                         : CompletableFuture.completedFuture(answer));
     }
 
-    private boolean isFirstWithItsTransform(JsonNode request) {
+    private void remember(String transform) {
         if (seenTransforms.size() >= MAX_TRANSFORMS) {
             seenTransforms.clear();
         }
-        JsonNode transform = request.path("transform");
-        return !transform.isEmpty()
-                && seenTransforms.add(
-                        request.path("stream").asText() + transform.toString().hashCode());
+        seenTransforms.add(transform);
     }
 
     private JsonNode answer(JsonNode request) {

@@ -153,7 +153,8 @@ public record StreamApi(
                         OFFSET_OUT_OF_RANGE,
                         OFFSET_TRIMMED,
                         OFFSET_ABANDONED,
-                        ErrorCode.RISK_NOT_ACCEPTED)
+                        ErrorCode.RISK_NOT_ACCEPTED,
+                        ErrorCode.SOURCE_UNAVAILABLE)
                 .handleRaw(call -> {
                     if (!FollowStream.isAsked(call.exchange().request())) {
                         return readers.read(() -> describe(call.parameters().stream()));

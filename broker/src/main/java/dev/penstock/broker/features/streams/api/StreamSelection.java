@@ -53,7 +53,7 @@ public record StreamSelection(
                 return handler.handle(exchange);
             }
             String name = wanted.stream().orElseGet(defaultStream::required);
-            return check.refresh(name)
+            return check.refresh(name, body, exchange.waitForLook())
                     .thenComposeAsync(
                             refreshed -> {
                                 if (!wanted.shown().isNone() && !isKnown.test(body, wanted.shown())) {

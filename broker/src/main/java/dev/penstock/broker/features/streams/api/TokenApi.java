@@ -73,7 +73,7 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
                 .parameters(StreamPath.class)
                 .body(CreateStreamTokenRequest.class)
                 .returns(201, IssuedToken.class, "The token. It is not stored.")
-                .fails(UNKNOWN_STREAM, ErrorCode.RISK_NOT_ACCEPTED)
+                .fails(UNKNOWN_STREAM, ErrorCode.RISK_NOT_ACCEPTED, ErrorCode.SOURCE_UNAVAILABLE)
                 .handle(call -> create(call.exchange(), call.parameters().stream(), call.body()));
     }
 

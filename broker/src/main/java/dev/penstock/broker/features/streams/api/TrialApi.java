@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.EventSearch;
@@ -119,7 +120,7 @@ record TrialApi(
                                 The leader runs the test if there is one.""")
                         .body(TestFilterRequest.class)
                         .returns(200, TestedFilter.class, "What the filter selects.")
-                        .fails(UNKNOWN_STREAM)
+                        .fails(UNKNOWN_STREAM, ErrorCode.SOURCE_UNAVAILABLE)
                         .handle(call -> testFilter(call.body()))
                         .around(checked)
                         .onLeaderIfAny(),
@@ -130,7 +131,7 @@ record TrialApi(
                                 200,
                                 TestedTransform.class,
                                 "The events that were found in about half a second, oldest first.")
-                        .fails(UNKNOWN_STREAM, OFFSET_TRIMMED)
+                        .fails(UNKNOWN_STREAM, OFFSET_TRIMMED, ErrorCode.SOURCE_UNAVAILABLE)
                         .handle(call -> testTransform(call.exchange(), call.body()))
                         .around(checked)
                         .onLeaderIfAny());

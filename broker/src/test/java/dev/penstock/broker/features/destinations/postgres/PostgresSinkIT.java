@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.testkit.FreePorts;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
@@ -270,6 +271,34 @@ class PostgresSinkIT {
         post("/v1/sinks", one.deepCopy().put("name", "skipping").put("skip_triggers", true), 201);
         one.putArray("accept").add("destination_rules");
         post("/v1/sinks", one, 201);
+    }
+
+    @Test
+    void shouldNotCreateASinkWhoseInspectionHasRunOutOfTime() throws Exception {
+        cluster.postgres().execute("create table guarded (id int primary key)");
+        publish("guarded");
+        query("reports", """
+                create table guarded (id int primary key check (id > 0));
+                create function skip() returns trigger language plpgsql as $$ begin return null; end $$;
+                create trigger skip before insert on guarded for each row execute function skip(); select 1""");
+        ObjectNode sink = sink("guarded", url("reports"), "'filter':{'tables':['public.guarded']}");
+
+        try (Connection migration = cluster.postgres().connect("reports");
+                Statement sql = migration.createStatement()) {
+            sql.execute("begin; lock table guarded");
+
+            assertThat(post("/v1/sinks", sink.deepCopy().put("timeout", "4s"), 503))
+                    .contains("could not be inspected in time", "holds a lock");
+        }
+
+        assertThat(post("/v1/sinks", sink, 400)).contains("destination_rules");
+    }
+
+    @Test
+    void shouldCreateASinkWhoseDestinationIsDown() throws Exception {
+        String down = "postgres://postgres@127.0.0.1:" + FreePorts.one() + "/reports";
+
+        post("/v1/sinks", sink("down", down, "'filter':{'tables':['later.*']}"), 201);
     }
 
     @Test

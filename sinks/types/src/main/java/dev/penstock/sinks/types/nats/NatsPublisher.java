@@ -157,7 +157,8 @@ final class NatsPublisher implements Publisher {
                 ? Outcome.needsRepair(Failure.of("the user may not publish to the subject")
                         .quoting(" " + settings.routing().shown(subject))
                         .then("; permit it in NATS"))
-                : Outcome.unavailable(Failure.of("JetStream has not confirmed the message in time"));
+                : Outcome.unavailable(Failure.of("JetStream has not confirmed the message in time"))
+                        .timedOut();
     }
 
     private Outcome explain(String subject, Exception failure) {

@@ -18,6 +18,7 @@ import dev.penstock.sinks.types.spi.Inspector;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,10 +63,19 @@ public final class PostgresSink implements Inspector {
     @Override
     public CompletableFuture<Outcome> check(List<SinkEvent> samples) {
         long endMillis = clockMillis.getAsLong() + Math.min(MAX_TRIAL_MILLIS, settings.timeoutMillis() / 2);
+        return tryTables(samples, () -> clockMillis.getAsLong() < endMillis);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> inspect(List<SinkEvent> samples) {
+        return tryTables(samples, () -> !Thread.currentThread().isInterrupted());
+    }
+
+    private CompletableFuture<Outcome> tryTables(List<SinkEvent> samples, BooleanSupplier hasTime) {
         Outcome outcome = connect(false);
         if (open != null) {
             TableTrial trial = new TableTrial(open.session, settings, source);
-            outcome = trial.run(samples, () -> clockMillis.getAsLong() < endMillis);
+            outcome = trial.run(samples, hasTime);
             warnings = trial.warnings();
             hazards = trial.hazards();
         }

@@ -19,6 +19,10 @@ public final class SocketDeadline {
         });
     }
 
+    public boolean hasPassed() {
+        return isLate.getNow(false);
+    }
+
     public void cancel() {
         isLate.complete(false);
     }

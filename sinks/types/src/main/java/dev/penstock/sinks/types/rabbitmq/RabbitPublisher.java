@@ -2,6 +2,7 @@ package dev.penstock.sinks.types.rabbitmq;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.ChannelContinuationTimeoutException;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.queues.Publisher;
@@ -71,7 +72,8 @@ final class RabbitPublisher implements Publisher {
                         .ifPresent(loss -> settings.options().refuseLoss(settings.target() + " " + loss));
             }
         } catch (IOException | ShutdownSignalException e) {
-            throw new SinkFailure(Closure.of(e).outcome(settings), e);
+            Outcome failed = Closure.of(e).outcome(settings);
+            throw new SinkFailure(e instanceof ChannelContinuationTimeoutException ? failed.timedOut() : failed, e);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.penstock.sinks.types.queues.SocketDeadline;
 import dev.penstock.storage.model.Failure;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -138,9 +139,10 @@ final class RedisConnection implements AutoCloseable {
                     .mapToObj(i -> new RedisReply(commands.get(i).name(), replies.get(i)))
                     .toList();
         } catch (JedisException e) {
-            throw new SinkFailure(
-                    Outcome.unavailable(Failure.of("the connection to Redis is lost, or it has not responded in time")),
-                    e);
+            Outcome lost =
+                    Outcome.unavailable(Failure.of("the connection to Redis is lost, or it has not responded in time"));
+            boolean isLate = deadline.hasPassed() || e.getCause() instanceof SocketTimeoutException;
+            throw new SinkFailure(isLate ? lost.timedOut() : lost, e);
         } finally {
             deadline.cancel();
         }

@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.model.Failure;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
 import java.sql.SQLException;
 import java.util.Map;
@@ -85,6 +86,13 @@ public final class SqlFailures {
     }
 
     public static Outcome of(SQLException e) {
+        boolean isTimeout = state(e).equals(CANCELED)
+                || state(e).equals("55P03")
+                || chain(e).anyMatch(SocketTimeoutException.class::isInstance);
+        return isTimeout ? outcome(e).timedOut() : outcome(e);
+    }
+
+    private static Outcome outcome(SQLException e) {
         if (chain(e).anyMatch(LimitedSocket.ResponseTooLarge.class::isInstance)) {
             return Outcome.tooLarge(
                     "the response of Postgres is larger than the limit of " + (LimitedSocket.MAX_RESPONSE_BYTES >> 20)
