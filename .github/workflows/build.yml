@@ -14,9 +14,30 @@ env:
   MAINTAINER_EMAIL: ${{ vars.MAINTAINER_EMAIL || format('{0}@users.noreply.github.com', github.repository_owner) }}
 
 jobs:
-  test:
+  plan:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 10
+    outputs:
+      shards: ${{ steps.plan.outputs.shards }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+      - id: plan
+        run: |
+          shards=$(java testkit/src/main/java/dev/penstock/testkit/RunPlan.java shards)
+          echo "shards=$shards" >> "$GITHUB_OUTPUT"
+
+  test:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.plan.outputs.shards) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     # .ci/run is written for Debian 12. The tests create namespaces and loop devices, and leave orphans for an init process to reap.
     container:
       image: buildpack-deps:bookworm-scm
@@ -42,10 +63,11 @@ jobs:
       - name: Refuse a wrong tag before the long tests
         if: github.ref_type == 'tag'
         run: deploy/release.sh "$GITHUB_REF_NAME" notes
-      - run: .ci/run
-        env:
-          # A release runs all tests, and any other commit the usual choice.
-          PENSTOCK_ALL_TESTS: ${{ github.ref_type == 'tag' && 'true' || '' }}
+      - run: .ci/run ${{ matrix.shard }}
+      - name: Lint all files of a release
+        if: github.ref_type == 'tag' && matrix.shard == 1
+        shell: bash
+        run: source .ci/install && .ci/lint all
 
   # The packages have the native libraries of the machine that builds them. The first machine also makes the files that have none.
   packages:

@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [all, faults, full-load, postgres-all, benchmarks, peers, deploy, release]
+        suite: [matrix, full-load]
     # The same container as in build.yml.
     container:
       image: buildpack-deps:bookworm-scm
@@ -37,11 +37,11 @@ jobs:
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$PWD"
-      - run: .ci/nightly ${{ matrix.part }}
+      - run: .ci/suite ${{ matrix.suite }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-${{ matrix.part }}
+          name: reports-${{ matrix.suite }}
           path: |
             */target/*-reports
             */*/target/*-reports

@@ -1,18 +1,32 @@
 package dev.penstock.testkit;
 
 import dev.penstock.testkit.TestResult.Outcome;
+import dev.penstock.testkit.TestTimes.Part;
+import dev.penstock.testkit.TestTimes.Row;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides whether the results of a run of the CI prove what they must. */
 final class RunVerdict {
+    /** These run every time, and no budget has them. */
+    static final int MAX_CLASSES_WITHOUT_TIME = 15;
+
     /** No installed program would remove one of these reasons. */
-    private static final Pattern ALLOWED_SKIP = Pattern.compile(
-            "no Docker engine gives a container|needs Postgres \\d+ for|root may write anywhere|a small disk can be mounted");
+    private static final Pattern ALLOWED_SKIP = Pattern.compile(String.join(
+            "|",
+            "no Docker engine gives a container",
+            "needs a container engine",
+            "needs Postgres \\d+ for",
+            "root may write anywhere",
+            "a small disk can be mounted",
+            "needs the controller blkio",
+            "-Dfaults selects another test"));
 
     private static final Pattern UNTESTED_RELEASE = Pattern.compile(RunReport.MISSING_RELEASE + "\\w+");
     private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT)(?:\\.\\w+)?)`");
@@ -35,6 +49,32 @@ final class RunVerdict {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** Returns the required tests without those of the classes that the plan leaves out. */
+    static List<String> due(List<String> required, TestTimes times, TestTimes planned) {
+        Set<String> leftOut = times.rows().stream()
+                .filter(row -> row.part().kind().isClass() && !planned.has(row.part()))
+                .map(row -> row.part().name().replaceAll(".*\\.", ""))
+                .collect(Collectors.toSet());
+        return required.stream()
+                .filter(name -> !leftOut.contains(name.replaceAll("\\..*", "")))
+                .toList();
+    }
+
+    /** Returns a text for each planned class that has not run, and one if too many have run that the table lacks. */
+    static List<String> deviations(TestTimes times, TestTimes planned, Set<Part> ran) {
+        Stream<String> missing = planned.rows().stream()
+                .map(Row::part)
+                .filter(part -> part.kind().isClass() && !ran.contains(part))
+                .map(part -> "NOT RUN " + part + ". If it has no such tests, delete its row in " + TestTimes.FILE);
+        List<Part> untimed =
+                ran.stream().filter(part -> !times.has(part)).sorted().toList();
+        Stream<String> tooMany = untimed.size() <= MAX_CLASSES_WITHOUT_TIME
+                ? Stream.empty()
+                : Stream.of("NO TIME for more than %d classes. Commit the times of this run: %s"
+                        .formatted(MAX_CLASSES_WITHOUT_TIME, untimed));
+        return Stream.concat(missing, tooMany).toList();
     }
 
     /**

@@ -1,8 +1,5 @@
 package dev.penstock.testkit;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -10,17 +7,14 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The seed of random tests. It follows from the commit, so one commit always gets the same input, and each commit gets new input. The
+ * The seed of random tests. It follows from the {@link Day}, so all runs of a day get the same input, and each day gets new input. The
  * property {@code penstock.seed} or the variable {@code PENSTOCK_SEED} chooses another one.
  *
  * <p>A test that runs several seeds takes them from {@link #draw}, and the property {@code penstock.seeds} sets their number. Such a test
  * must pass for every seed. If it also requires that its seeds have reached something, it uses {@link #simulate}.
  */
 public final class Seed {
-    public static final long VALUE = Optional.ofNullable(System.getProperty("penstock.seed"))
-            .or(() -> Optional.ofNullable(System.getenv("PENSTOCK_SEED")))
-            .map(Long::valueOf)
-            .orElseGet(Seed::ofCommit);
+    public static final long VALUE = Day.seed();
 
     private static final String COUNT = "penstock.seeds";
 
@@ -47,7 +41,7 @@ public final class Seed {
 
     /**
      * Runs the drawn seeds, and then as many of the fixed seeds as it takes to satisfy {@code coverage}. That assertion must only require
-     * minimum counts, and the fixed seeds must reach them without help, because the result would otherwise depend on the commit. If
+     * minimum counts, and the fixed seeds must reach them without help, because the result would otherwise depend on the day. If
      * {@code penstock.seeds} is set, only the drawn seeds run.
      */
     public static void simulate(int usualCount, LongStream fixed, LongConsumer test, Runnable coverage) {
@@ -82,17 +76,6 @@ public final class Seed {
             String count = Integer.getInteger(COUNT) == null ? "" : " -D" + COUNT + "=" + Integer.getInteger(COUNT);
             throw new AssertionError(
                     "Repeat this run with -Dpenstock.seed=%d%s.%n%s".formatted(VALUE, count, failure), failure);
-        }
-    }
-
-    /** Sources without a repository have the seed 0. */
-    private static long ofCommit() {
-        try {
-            Process git = new ProcessBuilder("git", "rev-parse", "HEAD").start();
-            String commit = new String(git.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-            return commit.matches("[0-9a-f]{40,}") ? Long.parseLong(commit.substring(0, 8), 16) : 0;
-        } catch (IOException noGit) {
-            return 0;
         }
     }
 }

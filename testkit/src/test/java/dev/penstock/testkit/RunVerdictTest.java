@@ -2,14 +2,53 @@ package dev.penstock.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.testkit.TestTimes.Kind;
+import dev.penstock.testkit.TestTimes.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunVerdictTest {
+    private static final TestTimes TIMES = TestTimes.parse("slow\t1\ta.PlannedIT\nslow\t1\ta.LaterIT");
+    private static final TestTimes PLANNED = TestTimes.parse("slow\t1\ta.PlannedIT");
+
+    @Test
+    void shouldRequireNoTestOfAnotherShard() {
+        List<String> named = List.of("LaterIT", "LaterIT.shouldHold", "PlannedIT.shouldHold", "UnitTest");
+
+        assertThat(RunVerdict.due(named, TIMES, PLANNED)).containsExactly("PlannedIT.shouldHold", "UnitTest");
+        assertThat(RunVerdict.due(named, TIMES, TIMES)).isEqualTo(named);
+    }
+
+    @Test
+    void shouldNameAPlannedClassThatHasNotRun() {
+        assertThat(RunVerdict.deviations(TIMES, PLANNED, Set.of(new Part(Kind.FAULTS, "a.PlannedIT"))))
+                .singleElement()
+                .asString()
+                .startsWith("NOT RUN slow a.PlannedIT");
+    }
+
+    @Test
+    void shouldLimitTheClassesWithoutATime() {
+        Set<Part> ran = new HashSet<>(Set.of(new Part(Kind.SLOW, "a.PlannedIT")));
+        for (int i = 0; i < RunVerdict.MAX_CLASSES_WITHOUT_TIME; i++) {
+            ran.add(new Part(Kind.SLOW, "a.New" + i + "IT"));
+        }
+        assertThat(RunVerdict.deviations(TIMES, PLANNED, ran)).isEmpty();
+
+        ran.add(new Part(Kind.SLOW, "a.LastIT"));
+
+        assertThat(RunVerdict.deviations(TIMES, PLANNED, ran))
+                .singleElement()
+                .asString()
+                .contains("NO TIME", "a.LastIT");
+    }
+
     @Test
     void shouldRequireTheNamedTestsAndThoseOfReleases() {
         assertThat(RunVerdict.required(
