@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class FaultMatrixClusterIT {
     private static final long ROWS_PER_SECOND = 600;
+    private static final long BRIEF_ROWS_PER_SECOND = 100;
     private static final long FULL_ROWS_PER_SECOND = 5_000;
     private static final String MIN_FREE = "  min_free: " + (DiskFaults.MIN_FREE_BYTES >> 20) + "MiB";
 
@@ -49,14 +50,17 @@ class FaultMatrixClusterIT {
         assumeFalse(
                 options.selectsOnly(MatrixOptions.NO_FAULT) || options.selectsOnly(MatrixOptions.LARGE_STATE),
                 "-Dfaults selects another test");
-        List<Fault> faults = Faults.named(options.names());
+        List<Fault> faults = Faults.named(options.names()).stream()
+                .map(fault -> options.isBrief() ? fault.times(1) : fault)
+                .toList();
         assumeTrue(
                 faults.stream().anyMatch(fault -> fault.obstacle().isEmpty()),
                 () -> faults.get(0).obstacle().orElseThrow());
         try (MachineCluster cluster = MachineCluster.start(
                 sandbox, "storage:", MIN_FREE, "  snapshot_interval: 20s", "  preserve_log_bytes: 8MiB")) {
             Matrix matrix = new Matrix(cluster, faults, options.seed());
-            conclude(sandbox, matrix.run(options.duration(), options.rate().orElse(ROWS_PER_SECOND)));
+            long rate = options.rate().orElse(options.isBrief() ? BRIEF_ROWS_PER_SECOND : ROWS_PER_SECOND);
+            conclude(sandbox, matrix.run(options.duration(), rate));
         }
     }
 
@@ -86,7 +90,7 @@ class FaultMatrixClusterIT {
     @Test
     @InSandbox
     void shouldHaveNoElectionAndNoWarningUnderFullLoad(Sandbox sandbox) throws Exception {
-        assumeTrue(options.selectsOnly(MatrixOptions.NO_FAULT), "it runs only with -Dfaults=none");
+        assumeTrue(options.selectsOnly(MatrixOptions.NO_FAULT), "-Dfaults selects another test");
         try (MachineCluster cluster = MachineCluster.start(sandbox)) {
             FullLoad.Outcome outcome = new FullLoad(cluster, options.seed())
                     .run(
@@ -99,9 +103,11 @@ class FaultMatrixClusterIT {
         }
     }
 
-    private static void conclude(Sandbox sandbox, MatrixReport report) throws IOException {
+    private void conclude(Sandbox sandbox, MatrixReport report) throws IOException {
         System.out.println("\n" + report.text());
         Files.writeString(sandbox.directory().resolve("report.md"), report.text());
-        assertThat(report.passed()).withFailMessage(report.verdict()).isTrue();
+        assertThat(options.isBrief() ? report.hasNoViolation() : report.passed())
+                .withFailMessage(report.text())
+                .isTrue();
     }
 }

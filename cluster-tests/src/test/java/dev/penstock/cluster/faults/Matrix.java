@@ -1,6 +1,7 @@
 package dev.penstock.cluster.faults;
 
 import dev.penstock.client.PenstockException;
+import dev.penstock.testkit.TestRecords;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ final class Matrix {
             }
             System.out.println(
                     "Run " + (runs.size() + 1) + " begins: " + turn.fault().name());
+            long runNanos = System.nanoTime();
             MatrixReport.Run run = new FaultRun(cluster, audience, turn).play(rowsPerSecond);
             runs.add(run);
             System.out.println("Run " + runs.size() + ", " + run);
@@ -65,6 +67,7 @@ final class Matrix {
             for (Machine machine : cluster.members()) {
                 machine.disk().trim();
             }
+            TestRecords.addFaultTime(FaultMatrixClusterIT.class, turn.fault().name(), StatusCheck.since(runNanos));
         }
         return !round.isEmpty();
     }

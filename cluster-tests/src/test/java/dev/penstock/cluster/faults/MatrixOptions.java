@@ -14,9 +14,16 @@ import java.util.stream.Stream;
  * @param names of the selected faults; empty for all
  * @param rate rows per second
  * @param trials of each {@link NodeFailure}
+ * @param isBrief runs each fault once under a light load, and lets only violations fail, because the other findings depend on the machine
  */
 record MatrixOptions(
-        long seed, Optional<Duration> duration, List<String> names, OptionalLong rate, long gigabytes, long trials) {
+        long seed,
+        Optional<Duration> duration,
+        List<String> names,
+        OptionalLong rate,
+        long gigabytes,
+        long trials,
+        boolean isBrief) {
     static final String NO_FAULT = "none";
     static final String LARGE_STATE = "large-state";
 
@@ -38,7 +45,8 @@ record MatrixOptions(
                 names,
                 number(properties, "rate", 1),
                 number(properties, "gigabytes", 1).orElse(3),
-                number(properties, "trials", 1).orElse(1));
+                number(properties, "trials", 1).orElse(1),
+                Boolean.parseBoolean(properties.getProperty("brief")));
     }
 
     private static OptionalLong number(Properties properties, String name, long least) {

@@ -61,6 +61,10 @@ record MatrixReport(long seed, Duration duration, List<Fault> faults, List<Run> 
         return !runs.isEmpty() && findings().isEmpty();
     }
 
+    boolean hasNoViolation() {
+        return !runs.isEmpty() && runs.stream().noneMatch(Run::hasViolation);
+    }
+
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         for (int i = 0; i < runs.size(); i++) {

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.penstock.cluster.faults.Arrivals.Outcome;
 import dev.penstock.cluster.faults.MatrixReport.Figures;
 import dev.penstock.cluster.faults.MatrixReport.Run;
+import dev.penstock.testkit.Checkout;
+import dev.penstock.testkit.TestTimes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +76,27 @@ class MatrixTest {
                     .extracting(turn -> turn.fault().name())
                     .containsExactlyInAnyOrder("killed-leader", "killed-leader", "killed-leader", "killed-follower");
         }
+    }
+
+    @Test
+    void shouldGiveEachFaultItsTurnInTheRunsOfTheCi() throws IOException {
+        TestTimes times = TestTimes.parse(Files.readString(Checkout.resolve(TestTimes.FILE.toString())));
+
+        assertThat(times.of(TestTimes.Kind.MATRIX))
+                .extracting(row -> row.part().name())
+                .containsExactlyInAnyOrderElementsOf(
+                        Faults.all().stream().map(Fault::name).toList());
+    }
+
+    @Test
+    void shouldTellAViolationFromAFindingThatASlowMachineCanCause() {
+        MatrixReport late = report(run("killed-leader", 400, new Finding(Finding.Kind.STATUS, "the alert was late")));
+        MatrixReport lost = report(run("killed-leader", 400, new Finding(Finding.Kind.VIOLATION, "a row is lost")));
+
+        assertThat(late.passed()).isFalse();
+        assertThat(late.hasNoViolation()).isTrue();
+        assertThat(lost.hasNoViolation()).isFalse();
+        assertThat(report().hasNoViolation()).isFalse();
     }
 
     @Test
