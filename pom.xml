@@ -174,6 +174,8 @@
     </test.parallel>
     <!-- The seconds that the unit tests of one module may take. A test that hangs then fails the build, and Surefire dumps its threads. -->
     <surefire.timeout>900</surefire.timeout>
+    <!-- How many classes of unit tests run at once. About half of them wait at any time. -->
+    <test.unit-classes-at-once>5</test.unit-classes-at-once>
     <!-- How many light classes of integration tests run at once. They wait more than they compute. -->
     <test.classes-at-once>6</test.classes-at-once>
     <!-- The launcher's record of classes costs more than it saves the four node processes of mvn verify. The longer runs set this to nothing. -->
@@ -690,12 +692,14 @@
           <version>3.7.0</version>
           <configuration>
             <argLine>@{jacoco.argLine} ${test.jvm.args} ${test.jvm.args.os}</argLine>
-            <!-- Most tests need one core at a time, and some wait. -->
+            <systemPropertyVariables>
+              <test.classes-at-once>${test.unit-classes-at-once}</test.classes-at-once>
+            </systemPropertyVariables>
             <properties>
               <configurationParameters>
                 ${test.parallel}
-                junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 3
+                junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.unit-classes-at-once}
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${test.unit-classes-at-once}
               </configurationParameters>
             </properties>
             <trimStackTrace>false</trimStackTrace>
@@ -1177,6 +1181,7 @@
       <properties>
         <!-- Some slow classes have single tests with this tag, which measure time. -->
         <test.excluded-tags>faults</test.excluded-tags>
+        <test.unit-classes-at-once>3</test.unit-classes-at-once>
         <test.classes-at-once>4</test.classes-at-once>
         <test.no-recording/>
         <groups>slow</groups>

@@ -14,6 +14,11 @@
   <name>Penstock client</name>
   <description>Client for Penstock: row changes of Postgres as a stream or through consumer groups</description>
 
+  <properties>
+    <!-- These tests mostly wait, and the other modules wait for them. -->
+    <test.unit-classes-at-once>12</test.unit-classes-at-once>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

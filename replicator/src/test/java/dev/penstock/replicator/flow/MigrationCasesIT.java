@@ -17,9 +17,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Versions of tables and schema events, read by a role without privileges. */
+@Order(2)
 class MigrationCasesIT extends PostgresTestBase {
 
     private Replicator replicator;

@@ -8,7 +8,9 @@ import dev.penstock.broker.features.deadletters.DeadLetterTask;
 import dev.penstock.broker.features.deadletters.MoveTaskRunner;
 import dev.penstock.broker.features.deadletters.ReplayedLetterTask;
 import dev.penstock.storage.machine.MachineView;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -22,8 +24,8 @@ public final class LeaderSteps {
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
         try (DeadLetterTask task = new DeadLetterTask(
                 log, log, scheduler, new LargeEventTurn(), log.leadership().term(), System::nanoTime)) {
-            scheduler.execute(task::tick);
-            await().until(() -> {
+            CompletableFuture.runAsync(task::tick, scheduler).join();
+            await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5)).until(() -> {
                 try (MachineView view = log.openView()) {
                     return view.deadLetters().exhausted(1).isEmpty();
                 }
