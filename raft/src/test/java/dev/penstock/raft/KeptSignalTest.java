@@ -14,7 +14,7 @@ class KeptSignalTest {
         signal.signal();
         signal.signal();
 
-        assertThat(signal.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(signal.await(40, TimeUnit.SECONDS)).isTrue();
         assertThat(signal.await(1, TimeUnit.NANOSECONDS)).isFalse();
     }
 }

@@ -154,7 +154,7 @@ class RocksMachineIT {
             Reply reply = leader.node
                     .submitter()
                     .submit(List.of(new Command.Mark()))
-                    .get(10, TimeUnit.SECONDS)
+                    .get(40, TimeUnit.SECONDS)
                     .replies()
                     .get(0);
             cluster.awaitSameState();

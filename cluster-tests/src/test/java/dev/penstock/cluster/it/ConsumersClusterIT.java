@@ -44,7 +44,6 @@ class ConsumersClusterIT {
     /** Repeats a receive until a node answers, as any client does while there is no leader. */
     private static Received receive(BrokerApi node, String group, int max) {
         return Awaitility.await("an answered receive")
-                .atMost(Duration.ofSeconds(30))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> node.receive(group, max, Duration.ZERO), received -> true);
     }

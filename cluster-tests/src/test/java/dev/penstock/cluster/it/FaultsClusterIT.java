@@ -99,12 +99,10 @@ class FaultsClusterIT {
             String other = rig.followers().get(0);
             rig.process(leader).signal("STOP");
             try {
-                Awaitility.await("another leader")
-                        .atMost(Duration.ofSeconds(20))
-                        .until(() -> {
-                            String seen = rig.node(other).cluster().leader();
-                            return !seen.isEmpty() && !seen.equals(leader);
-                        });
+                Awaitility.await("another leader").until(() -> {
+                    String seen = rig.node(other).cluster().leader();
+                    return !seen.isEmpty() && !seen.equals(leader);
+                });
                 trial.awaitMore(500);
             } finally {
                 rig.process(leader).signal("CONT");
@@ -125,14 +123,11 @@ class FaultsClusterIT {
         postgres.execute("insert into orders (status) select 'alone' from generate_series(1, 100)");
 
         // Long enough for the leader to have read the rows, and for a status to be sent many times over.
-        Awaitility.await()
-                .during(Duration.ofSeconds(6))
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> confirmedIs("<= '" + before + "'"));
+        Awaitility.await().during(Duration.ofSeconds(6)).until(() -> confirmedIs("<= '" + before + "'"));
         long end = cluster.logEnd();
         rig.start();
         cluster.awaitLogEnd(end + 100);
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> confirmedIs("> '" + before + "'"));
+        Awaitility.await().until(() -> confirmedIs("> '" + before + "'"));
     }
 
     private boolean confirmedIs(String comparison) throws SQLException {

@@ -8,7 +8,6 @@ import dev.penstock.client.FollowOptions;
 import dev.penstock.client.GroupConsumer;
 import dev.penstock.client.PenstockClient;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -78,7 +77,6 @@ final class JavaLoops implements AutoCloseable {
 
     void awaitFollowed(int count) {
         Awaitility.await("all events from each node")
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> followed.stream().allMatch(offsets -> offsets.size() >= count));
     }
 

@@ -8,7 +8,6 @@ import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,15 +45,13 @@ class LeaderDiscoveryClusterIT {
     }
 
     private void awaitNothingForwarded(List<PenstockClient> clients) {
-        Awaitility.await("receives that no node forwards")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> {
-                    double before = forwarded();
-                    for (PenstockClient client : clients) {
-                        client.receive("direct", ReceiveOptions.upTo(1));
-                    }
-                    return forwarded() == before;
-                });
+        Awaitility.await("receives that no node forwards").until(() -> {
+            double before = forwarded();
+            for (PenstockClient client : clients) {
+                client.receive("direct", ReceiveOptions.upTo(1));
+            }
+            return forwarded() == before;
+        });
     }
 
     /** Requests that all running nodes have forwarded. */

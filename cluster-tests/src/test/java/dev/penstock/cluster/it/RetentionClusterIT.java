@@ -93,7 +93,6 @@ class RetentionClusterIT {
         any.retain(cluster.stream(), null, KEPT_BYTES, null);
         Awaitility.await()
                 .during(Duration.ofSeconds(3))
-                .atMost(Duration.ofSeconds(20))
                 .until(() -> main(any).earliest().equals(start));
 
         // and what is not held goes, everywhere

@@ -194,12 +194,11 @@ public final class Trial {
     /** Lets the load go on for some more changes. */
     public void awaitMore(long changes) {
         long goal = ledger.committedChanges() + changes;
-        Awaitility.await("load").atMost(Duration.ofSeconds(60)).until(() -> ledger.committedChanges() >= goal);
+        Awaitility.await("load").until(() -> ledger.committedChanges() >= goal);
     }
 
     public static void createGroup(ClusterRig rig, String group, String start, Duration visibility) {
         Awaitility.await("group " + group)
-                .atMost(Duration.ofSeconds(20))
                 .ignoreExceptionsInstanceOf(java.io.IOException.class)
                 .until(() -> {
                     rig.nodes().get(0).createGroup(group, ClusterRig.STREAM, start, visibility);

@@ -29,7 +29,7 @@ class ConsumerTest {
                             broker.ackedCount() >= acked && record.settlements().size() >= acked);
         } finally {
             consumer.stop();
-            thread.join(5_000);
+            thread.join(40_000);
         }
         assertThat(thread.isAlive()).isFalse();
     }

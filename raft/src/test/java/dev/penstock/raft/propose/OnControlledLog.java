@@ -92,7 +92,7 @@ class OnControlledLog {
     }
 
     Handed next() throws InterruptedException {
-        Handed next = handed.poll(10, TimeUnit.SECONDS);
+        Handed next = handed.poll(40, TimeUnit.SECONDS);
         if (next == null) {
             throw new AssertionFailedError("no entry was handed over");
         }

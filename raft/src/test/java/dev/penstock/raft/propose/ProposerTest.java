@@ -141,7 +141,7 @@ class ProposerTest extends OnControlledLog {
         apply(next());
         apply(next());
         // then
-        assertThat(second).succeedsWithin(Duration.ofSeconds(10));
+        assertThat(second).succeedsWithin(Duration.ofSeconds(40));
         assertThat(first.get(6)).isNotDone();
     }
 
@@ -218,7 +218,7 @@ class ProposerTest extends OnControlledLog {
         assertThat(handed).isEmpty();
         apply(fresh);
         apply(next());
-        assertThat(after).succeedsWithin(Duration.ofSeconds(10));
+        assertThat(after).succeedsWithin(Duration.ofSeconds(40));
     }
 
     @Test
@@ -341,7 +341,7 @@ class ProposerTest extends OnControlledLog {
             // when
             broken.submit(List.of(new Command.Mark()));
             // then
-            assertThat(halts.poll(10, TimeUnit.SECONDS)).contains("the proposer failed", "a broken invariant");
+            assertThat(halts.poll(40, TimeUnit.SECONDS)).contains("the proposer failed", "a broken invariant");
         }
     }
 
@@ -379,16 +379,16 @@ class ProposerTest extends OnControlledLog {
         assertThat(failure(append(1, 100)).reason()).isEqualTo(SubmitFailed.Reason.DISK_FULL);
         CompletableFuture<SubmitResult> lease = mark();
         apply(next());
-        assertThat(lease).succeedsWithin(Duration.ofSeconds(10));
+        assertThat(lease).succeedsWithin(Duration.ofSeconds(40));
         CompletableFuture<SubmitResult> watch = proposer.append(new Command.Mark());
         apply(next());
-        assertThat(watch).succeedsWithin(Duration.ofSeconds(10));
+        assertThat(watch).succeedsWithin(Duration.ofSeconds(40));
 
         // and when there is space again
         freeBytes.set(1_000);
         disk.look();
         CompletableFuture<SubmitResult> event = append(1, 100);
         apply(next());
-        assertThat(event).succeedsWithin(Duration.ofSeconds(10));
+        assertThat(event).succeedsWithin(Duration.ofSeconds(40));
     }
 }

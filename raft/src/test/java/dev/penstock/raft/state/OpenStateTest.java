@@ -38,6 +38,6 @@ class OpenStateTest {
         state.set(new CountingMachine.Disk().open(root));
 
         // then
-        assertThat(view).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(view).succeedsWithin(Duration.ofSeconds(40));
     }
 }

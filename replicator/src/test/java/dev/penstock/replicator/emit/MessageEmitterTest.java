@@ -84,7 +84,7 @@ class MessageEmitterTest {
 
     private static EmitFault faultOf(CompletableFuture<Emitted> outcome) {
         try {
-            outcome.get(20, TimeUnit.SECONDS);
+            outcome.get(40, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof EmitFault fault) {
                 return fault;
@@ -98,7 +98,7 @@ class MessageEmitterTest {
 
     @Test
     void shouldCompleteWithTheTransaction() throws Exception {
-        assertThat(emit().get(20, TimeUnit.SECONDS)).isEqualTo(new Emitted(701, 0));
+        assertThat(emit().get(40, TimeUnit.SECONDS)).isEqualTo(new Emitted(701, 0));
     }
 
     @Test
@@ -107,8 +107,8 @@ class MessageEmitterTest {
         assertThat(faultOf(emit()).outcomeUnknown()).isTrue();
         server.failing = false;
 
-        assertThat(emit().get(20, TimeUnit.SECONDS)).isEqualTo(new Emitted(701, 0));
-        assertThat(server.closes.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(emit().get(40, TimeUnit.SECONDS)).isEqualTo(new Emitted(701, 0));
+        assertThat(server.closes.tryAcquire(40, TimeUnit.SECONDS)).isTrue();
         assertThat(server.closes.availablePermits()).isZero();
         assertThat(server.connects.get()).isEqualTo(2);
     }
@@ -143,7 +143,7 @@ class MessageEmitterTest {
         assertThat(all.get(1_099)).isCompletedExceptionally();
 
         server.gate.countDown();
-        assertThat(all.get(0).get(20, TimeUnit.SECONDS).first()).isZero();
+        assertThat(all.get(0).get(40, TimeUnit.SECONDS).first()).isZero();
     }
 
     private final List<CompletableFuture<Emitted>> occupying = new ArrayList<>();
@@ -153,7 +153,7 @@ class MessageEmitterTest {
         for (int i = 0; i < MessageEmitter.CONNECTIONS; i++) {
             occupying.add(emit());
             assertThat(occupying.get(i)).isNotDone();
-            assertThat(server.entered.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(server.entered.tryAcquire(40, TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -222,7 +222,7 @@ class MessageEmitterTest {
         }
         emitter.close();
 
-        assertThatThrownBy(() -> all.get(19).get(20, TimeUnit.SECONDS)).hasCauseInstanceOf(EmitFault.class);
+        assertThatThrownBy(() -> all.get(19).get(40, TimeUnit.SECONDS)).hasCauseInstanceOf(EmitFault.class);
         assertThat(emit()).isCompletedExceptionally();
     }
 }

@@ -57,7 +57,6 @@ class BackfillIT extends PostgresTestBase {
 
     private BackfillState ended(long id, Phase phase) {
         await().alias("backfill " + phase)
-                .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> state(id).phase() == phase);
         return state(id);
@@ -169,8 +168,7 @@ class BackfillIT extends PostgresTestBase {
             long second = source.log.backfill("x", "u", "", 0);
             for (int term = 2; term <= 4; term++) {
                 long before = state(first).chunks();
-                await().atMost(Duration.ofSeconds(60))
-                        .pollInterval(Duration.ofMillis(5))
+                await().pollInterval(Duration.ofMillis(5))
                         .until(() ->
                                 state(first).chunks() > before || state(first).phase() == Phase.DONE);
                 replicator.close();
@@ -189,7 +187,7 @@ class BackfillIT extends PostgresTestBase {
 
         // then
         source.sql("insert into u values (1000000, 1)");
-        await().atMost(Duration.ofSeconds(60)).until(() -> folded("u").containsKey(1_000_000));
+        await().until(() -> folded("u").containsKey(1_000_000));
         assertThat(folded("t")).isEqualTo(rows("t"));
         assertThat(folded("u")).isEqualTo(rows("u"));
         // A row that takes the key of one that was read is read too.
@@ -314,32 +312,29 @@ class BackfillIT extends PostgresTestBase {
         // when
         source.log.change(id, Phase.PAUSED);
         source.sql("insert into t values (-1, 'while paused')");
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> source.log.events().stream().anyMatch(event -> event.action() == Action.INSERT));
+        await().until(() -> source.log.events().stream().anyMatch(event -> event.action() == Action.INSERT));
         long chunks = state(id).chunks();
         source.sql("insert into t values (-2, 'while paused')");
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> source.log.events().stream()
-                                .filter(event -> event.action() == Action.INSERT)
-                                .count()
-                        == 2);
+        await().until(() -> source.log.events().stream()
+                        .filter(event -> event.action() == Action.INSERT)
+                        .count()
+                == 2);
 
         // then
         assertThat(state(id).chunks()).isEqualTo(chunks);
 
         // when
         source.log.change(id, Phase.RUNNING);
-        await().atMost(Duration.ofSeconds(20)).until(() -> state(id).chunks() > chunks);
+        await().until(() -> state(id).chunks() > chunks);
         source.log.change(id, Phase.CANCELED);
 
         // then
         Set<Phase> after = new HashSet<>();
         source.sql("insert into t values (-3, 'after the end')");
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> source.log.events().stream()
-                                .filter(event -> event.action() == Action.INSERT)
-                                .count()
-                        == 3);
+        await().until(() -> source.log.events().stream()
+                        .filter(event -> event.action() == Action.INSERT)
+                        .count()
+                == 3);
         after.add(state(id).phase());
         assertThat(after).containsExactly(Phase.CANCELED);
         assertThat(reads().size()).isLessThan(1000);

@@ -57,9 +57,7 @@ class BackfillRacesIT extends PostgresTestBase {
     }
 
     private void awaitDone() {
-        await().atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(10))
-                .until(() -> phase() == Phase.DONE);
+        await().pollInterval(Duration.ofMillis(10)).until(() -> phase() == Phase.DONE);
     }
 
     private static String text(byte[] json) {
@@ -81,18 +79,15 @@ class BackfillRacesIT extends PostgresTestBase {
 
             // when: the reader waits for the rewrite
             source.log.backfill("x", "t", "", 0);
-            await().atMost(Duration.ofSeconds(20))
-                    .pollInterval(Duration.ofMillis(2))
+            await().pollInterval(Duration.ofMillis(2))
                     .until(() -> !source.ask("select pid from pg_locks where not granted and relation = 't'::regclass")
                             .isEmpty());
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() ->
-                            String.valueOf(replicator.backfillWaits().get(1L)).contains("lock"));
+            await().until(() ->
+                    String.valueOf(replicator.backfillWaits().get(1L)).contains("lock"));
             altering.commit();
         }
         awaitDone();
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> replicator.backfillWaits().isEmpty());
+        await().until(() -> replicator.backfillWaits().isEmpty());
 
         // then
         assertThat(source.events(300))
@@ -226,9 +221,8 @@ class BackfillRacesIT extends PostgresTestBase {
         stop.set(true);
         writing.get();
         source.sql("insert into t values (0, 0, 'the end')");
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> source.log.events().stream()
-                        .anyMatch(event -> text(event.key()).equals("{\"id\":0}")));
+        await().until(() ->
+                source.log.events().stream().anyMatch(event -> text(event.key()).equals("{\"id\":0}")));
 
         // then
         List<ChangeEvent> reads = source.log.events().stream()

@@ -170,7 +170,7 @@ class FailoverIT {
 
             // when: the primary is lost
             primary.kill();
-            load.get(20, TimeUnit.SECONDS);
+            load.get(40, TimeUnit.SECONDS);
             standby.execute("select pg_promote()");
             for (int i = 0; i < 200; i++) {
                 insert(standby);

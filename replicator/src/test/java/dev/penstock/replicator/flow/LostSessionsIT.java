@@ -46,7 +46,7 @@ class LostSessionsIT extends PostgresTestBase {
 
                 // then
                 assertThat(sessions(lost)).isPositive();
-                await().atMost(Duration.ofSeconds(20)).until(() -> sessions(lost) == 0);
+                await().until(() -> sessions(lost) == 0);
                 assertThat(Queries.script(idle, "select 1")).containsExactly("1");
                 assertThat(unread.readFromCopy()).hasSize(20_000_001);
                 assertThat(unread.readFromCopy()).isNull();

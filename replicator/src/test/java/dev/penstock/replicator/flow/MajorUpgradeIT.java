@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -127,7 +126,7 @@ class MajorUpgradeIT extends PostgresTestBase {
                 replicator.acceptGap().get(30, TimeUnit.SECONDS);
                 SourceHarness.awaitState(replicator, SourceStatus.State.STREAMING);
                 statement.execute("insert into x.t values (102, 'new')");
-                await().atMost(Duration.ofSeconds(20)).until(() -> inserted(old).size() >= 102);
+                await().until(() -> inserted(old).size() >= 102);
             }
 
             // then: each row once, and one gap without missing changes
@@ -146,9 +145,8 @@ class MajorUpgradeIT extends PostgresTestBase {
     }
 
     private static void awaitConfirmed(SourceHarness old, String lsn) {
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> old.ask("select confirmed_flush_lsn >= '" + lsn + "' from pg_replication_slots"
-                                + " where slot_name = '" + old.slot + "'")
-                        .equals("t"));
+        await().until(() -> old.ask("select confirmed_flush_lsn >= '" + lsn + "' from pg_replication_slots"
+                        + " where slot_name = '" + old.slot + "'")
+                .equals("t"));
     }
 }

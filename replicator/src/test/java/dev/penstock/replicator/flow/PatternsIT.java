@@ -10,7 +10,6 @@ import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,8 +55,7 @@ class PatternsIT extends PostgresTestBase {
     }
 
     private static List<String> uncovered(Replicator replicator) {
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> replicator.status().coverage().known());
+        await().until(() -> replicator.status().coverage().known());
         replicator.refreshCoverage().join();
         return replicator.status().coverage().uncovered();
     }

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -52,13 +51,11 @@ class PublicationCasesIT extends PostgresTestBase {
         Replicator replicator = source.publish("for table t with (publish = 'insert, update')");
 
         // then
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> replicator
-                        .status()
-                        .detail()
-                        .whole()
-                        .startsWith(
-                                "publication 'penstock' leaves out delete, truncate: consumers never receive these."));
+        await().until(() -> replicator
+                .status()
+                .detail()
+                .whole()
+                .startsWith("publication 'penstock' leaves out delete, truncate: consumers never receive these."));
         assertThat(replicator.status().code()).isEqualTo("ok");
     }
 
@@ -272,7 +269,7 @@ class PublicationCasesIT extends PostgresTestBase {
         source.sql("insert into t values (4)");
         replicator.acceptGap().get(30, TimeUnit.SECONDS);
         source.sql("insert into t values (5)");
-        await().atMost(Duration.ofSeconds(20)).until(() -> inserted().contains("5"));
+        await().until(() -> inserted().contains("5"));
         if (Integer.parseInt(source.ask("show server_version_num")) >= 180_000) {
             assertThat(inserted()).containsExactly("1", "3", "4", "5");
         }
@@ -338,7 +335,7 @@ class PublicationCasesIT extends PostgresTestBase {
         // and
         replicator.acceptGap().get(30, TimeUnit.SECONDS);
         source.sql("insert into t values (4)");
-        await().atMost(Duration.ofSeconds(20)).until(() -> inserted().contains("4"));
+        await().until(() -> inserted().contains("4"));
         assertThat(inserted()).doesNotContain("2");
     }
 

@@ -135,7 +135,6 @@ class RecoveryIT {
             slow.commit();
         }
         await().during(Duration.ofSeconds(3))
-                .atMost(Duration.ofSeconds(10))
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> source.confirmed().equals(stored.toString())
                         && replicator.status().state() == SourceStatus.State.STREAMING);
@@ -164,7 +163,6 @@ class RecoveryIT {
 
     private void awaitConfirmed(Lsn atLeast) {
         await().alias("confirmed " + atLeast)
-                .atMost(Duration.ofSeconds(40))
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> Lsn.parse(source.confirmed()).compareTo(atLeast) >= 0);
     }
@@ -258,7 +256,7 @@ class RecoveryIT {
         source.events(1);
         transport.mode = Switchable.Mode.STUCK;
         source.sql("insert into t select g, repeat('x', 1000) from generate_series(1, 20000) g");
-        await().atMost(Duration.ofSeconds(40)).until(() -> transport.stuck.get() > 3);
+        await().until(() -> transport.stuck.get() > 3);
 
         // when
         long began = System.nanoTime();

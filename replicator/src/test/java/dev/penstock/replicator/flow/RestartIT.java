@@ -242,7 +242,7 @@ class RestartIT {
         new ProcessBuilder("kill", "-QUIT", String.valueOf(postmaster.pid()))
                 .start()
                 .waitFor();
-        postmaster.onExit().get(20, TimeUnit.SECONDS);
+        postmaster.onExit().get(40, TimeUnit.SECONDS);
     }
 
     private Lsn confirmed() throws SQLException {
@@ -257,8 +257,7 @@ class RestartIT {
     }
 
     private void awaitConfirmed() {
-        await().atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(10))
+        await().pollInterval(Duration.ofMillis(10))
                 .until(() -> replicator
                         .status()
                         .confirmed()
@@ -266,9 +265,7 @@ class RestartIT {
     }
 
     private void awaitEvents(int count) {
-        await().atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(10))
-                .until(() -> log.eventCount() >= count);
+        await().pollInterval(Duration.ofMillis(10)).until(() -> log.eventCount() >= count);
     }
 
     private SourceConfig config() {

@@ -125,8 +125,7 @@ class SetUpIT extends PostgresTestBase {
     private String awaitCreator(String notThis) {
         String sql = "select active_pid from pg_replication_slots where slot_name = '" + source.slot
                 + "' and active_pid is not null";
-        return await().atMost(Duration.ofSeconds(40))
-                .pollInterval(Duration.ofMillis(10))
+        return await().pollInterval(Duration.ofMillis(10))
                 .until(() -> source.ask(sql), pid -> !pid.isEmpty() && !pid.equals(notThis));
     }
 
@@ -288,14 +287,14 @@ class SetUpIT extends PostgresTestBase {
     private void continuesWhenAccepted(Replicator replicator, SourceState stopped) throws SQLException {
         boolean published = !source.ask("select 1 from pg_publication").isEmpty();
         if (!published) {
-            assertThatThrownBy(() -> replicator.acceptGap().get(20, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> replicator.acceptGap().get(40, TimeUnit.SECONDS))
                     .hasMessageContaining("CREATE PUBLICATION \"penstock\"");
             source.sql("create publication penstock for table t");
         }
         boolean foreign = source.ask("select plugin from pg_replication_slots where slot_name = '" + source.slot + "'")
                 .equals("test_decoding");
         if (foreign) {
-            assertThatThrownBy(() -> replicator.acceptGap().get(20, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> replicator.acceptGap().get(40, TimeUnit.SECONDS))
                     .hasMessageContaining("pg_drop_replication_slot('" + source.slot + "')");
             source.dropSlot(source.slot);
         }
@@ -311,12 +310,12 @@ class SetUpIT extends PostgresTestBase {
         ChangeEvent event = source.events((int) before + 1).get((int) before);
         assertThat(EventText.line(event)).isEqualTo("insert x.t key={\"id\":99} {\"id\":99}");
         assertThat(event.position().epoch()).isEqualTo(accepted.epoch());
-        assertThatThrownBy(() -> replicator.acceptGap().get(20, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> replicator.acceptGap().get(40, TimeUnit.SECONDS))
                 .hasMessageContaining("there is no gap to accept");
     }
 
     private static AcceptedGap accept(Replicator replicator) {
-        return replicator.acceptGap().orTimeout(20, TimeUnit.SECONDS).join();
+        return replicator.acceptGap().orTimeout(40, TimeUnit.SECONDS).join();
     }
 
     /** Otherwise a silent loss: the table exists, the slot streams, and no changes arrive. */

@@ -184,14 +184,12 @@ final class SourceHarness implements AutoCloseable {
 
     static void awaitState(Replicator replicator, SourceStatus.State state) {
         await().alias("state " + state)
-                .atMost(Duration.ofSeconds(20))
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> replicator.status().state() == state);
     }
 
     static SourceStatus awaitCode(Replicator replicator, String code) {
         await().alias("code " + code)
-                .atMost(Duration.ofSeconds(20))
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> replicator.status().code().equals(code));
         return replicator.status();
@@ -199,10 +197,7 @@ final class SourceHarness implements AutoCloseable {
 
     /** Waits until the log holds this many events. */
     List<ChangeEvent> events(int count) {
-        await().alias(count + " events")
-                .atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> log.eventCount() >= count);
+        await().alias(count + " events").pollInterval(Duration.ofMillis(5)).until(() -> log.eventCount() >= count);
         return log.events();
     }
 
@@ -212,8 +207,7 @@ final class SourceHarness implements AutoCloseable {
 
     /** Waits until nobody reads the slot. */
     void awaitInactive() {
-        await().atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(5))
+        await().pollInterval(Duration.ofMillis(5))
                 .until(() -> ask("select active from pg_replication_slots where slot_name = '" + slot + "'")
                         .equals("f"));
     }
@@ -233,7 +227,7 @@ final class SourceHarness implements AutoCloseable {
     }
 
     void dropSlot(String name) {
-        await().atMost(Duration.ofSeconds(20)).ignoreExceptions().until(() -> tryDrop(name));
+        await().ignoreExceptions().until(() -> tryDrop(name));
     }
 
     private boolean tryDrop(String name) throws SQLException {

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -229,12 +228,11 @@ class SourcePreflightIT extends PostgresTestBase {
             SourceConfig config = source.config("x.t");
 
             // then
-            await().atMost(Duration.ofSeconds(40))
-                    .untilAsserted(() -> only(
-                            SourcePreflight.examine(with(config, config.jdbcUrl(), config.user(), "wr0ng-secret"))
-                                    .problems(),
-                            "authentication_failed",
-                            "correct the password in the configuration"));
+            await().untilAsserted(() -> only(
+                    SourcePreflight.examine(with(config, config.jdbcUrl(), config.user(), "wr0ng-secret"))
+                            .problems(),
+                    "authentication_failed",
+                    "correct the password in the configuration"));
             assertThat(SourcePreflight.examine(with(config, config.jdbcUrl(), config.user(), "wr0ng-secret"))
                             .problems()
                             .get(0)

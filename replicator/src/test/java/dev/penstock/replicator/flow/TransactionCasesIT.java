@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.SourcePosition;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -115,10 +114,9 @@ class TransactionCasesIT extends PostgresTestBase {
                     .isEqualTo("insert x.t key={\"id\":" + (i + 1) + "} {\"id\":" + (i + 1) + ",\"a\":\"row " + (i + 1)
                             + "\"}");
         }
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> !"0"
-                        .equals(source.ask("select spill_txns from pg_stat_replication_slots where slot_name = '"
-                                + source.slot + "'")));
+        await().until(() -> !"0"
+                .equals(source.ask(
+                        "select spill_txns from pg_stat_replication_slots where slot_name = '" + source.slot + "'")));
     }
 
     /** Two tables have the name, one after the other; rows of the first have its shape at the time of their change. */

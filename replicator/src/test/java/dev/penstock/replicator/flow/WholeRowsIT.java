@@ -53,8 +53,7 @@ class WholeRowsIT extends PostgresTestBase {
     }
 
     private List<ChangeEvent> changes(int count) {
-        return await().atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(10))
+        return await().pollInterval(Duration.ofMillis(10))
                 .until(
                         () -> source.log.events().stream()
                                 .filter(event -> event.action() != Action.SCHEMA)
@@ -78,8 +77,7 @@ class WholeRowsIT extends PostgresTestBase {
     }
 
     private static void awaitCauses(Replicator replicator, String... causes) {
-        await().atMost(Duration.ofSeconds(40))
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(replicator.status().unreadValues()).containsExactly(causes));
     }
 

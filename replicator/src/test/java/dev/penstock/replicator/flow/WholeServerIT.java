@@ -54,8 +54,7 @@ class WholeServerIT extends PostgresTestBase {
         try {
             Replicator limited = source.stream("x.t");
 
-            await().atMost(Duration.ofSeconds(20))
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> assertThat(limited.status().safeWalBytes()).isBetween(900L << 20, 1_100L << 20));
         } finally {
             source.sql("alter system reset max_slot_wal_keep_size", "select pg_reload_conf()");
@@ -71,7 +70,7 @@ class WholeServerIT extends PostgresTestBase {
         // when
         source.sql("alter system set max_slot_wal_keep_size = '1MB'", "select pg_reload_conf()");
         try {
-            await().atMost(Duration.ofSeconds(20)).until(() -> {
+            await().until(() -> {
                 source.sql(
                         "insert into t select coalesce(max(id), 0) + 1 from t", "select pg_switch_wal()", "checkpoint");
                 return source.ask("select wal_status from pg_replication_slots where slot_name = '" + source.slot + "'")
@@ -143,7 +142,7 @@ class WholeServerIT extends PostgresTestBase {
             source.sql("alter system set synchronized_standby_slots = 'gone'", "select pg_reload_conf()");
 
             // when, then: the first changes may arrive before the setting takes effect
-            await().atMost(Duration.ofSeconds(20)).until(() -> {
+            await().until(() -> {
                 source.sql("insert into t values (" + rows.incrementAndGet() + ", 0)");
                 WalSender sender = probe.health().sender();
                 return sender.waitsFor().equals("Client/WaitForStandbyConfirmation")
@@ -169,8 +168,7 @@ class WholeServerIT extends PostgresTestBase {
         Future<?> waiting;
         try {
             source.sql("alter system set synchronous_standby_names = '" + standbys + "'", "select pg_reload_conf()");
-            await().atMost(Duration.ofSeconds(40))
-                    .until(() -> source.ask("show synchronous_standby_names").equals(standbys));
+            await().until(() -> source.ask("show synchronous_standby_names").equals(standbys));
             waiting = writers.submit(() -> {
                 try (Connection connection = source.connect();
                         Statement statement = connection.createStatement()) {
@@ -203,8 +201,7 @@ class WholeServerIT extends PostgresTestBase {
         Future<?> waiting;
         try {
             source.sql("alter system set synchronous_standby_names = 'nobody'", "select pg_reload_conf()");
-            await().atMost(Duration.ofSeconds(40))
-                    .until(() -> source.ask("show synchronous_standby_names").equals("nobody"));
+            await().until(() -> source.ask("show synchronous_standby_names").equals("nobody"));
             waiting = writers.submit(() -> {
                 try (Connection connection = source.connect();
                         Statement statement = connection.createStatement()) {
@@ -218,16 +215,15 @@ class WholeServerIT extends PostgresTestBase {
 
             // when: rows are read while it waits
             source.log.backfill("x", "t", "", 0);
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> phase() == Phase.DONE
-                            || !source.ask("select 1 from pg_stat_activity where query = 'rollback' and usename = '"
-                                            + SourceHarness.ROLE + "'")
-                                    .isEmpty());
+            await().until(() -> phase() == Phase.DONE
+                    || !source.ask("select 1 from pg_stat_activity where query = 'rollback' and usename = '"
+                                    + SourceHarness.ROLE + "'")
+                            .isEmpty());
         } finally {
             source.sql("alter system reset synchronous_standby_names", "select pg_reload_conf()");
         }
         waiting.get();
-        await().atMost(Duration.ofSeconds(60)).until(() -> phase() == Phase.DONE);
+        await().until(() -> phase() == Phase.DONE);
 
         // then
         assertThat(source.lines(3))
@@ -245,8 +241,7 @@ class WholeServerIT extends PostgresTestBase {
         Future<?> waiting;
         try {
             source.sql("alter system set synchronous_standby_names = 'nobody'", "select pg_reload_conf()");
-            await().atMost(Duration.ofSeconds(40))
-                    .until(() -> source.ask("show synchronous_standby_names").equals("nobody"));
+            await().until(() -> source.ask("show synchronous_standby_names").equals("nobody"));
 
             // when
             waiting = writers.submit(() -> {
@@ -258,8 +253,7 @@ class WholeServerIT extends PostgresTestBase {
                                     + " alter publication penstock add table made; insert into made values (1, 2, '{a,b}'); commit");
                 }
             });
-            await().atMost(Duration.ofSeconds(40))
-                    .pollInterval(Duration.ofMillis(10))
+            await().pollInterval(Duration.ofMillis(10))
                     .until(() -> !source.ask("select 1 from pg_stat_activity where wait_event = 'SyncRep'")
                             .isEmpty());
         } finally {
@@ -280,8 +274,7 @@ class WholeServerIT extends PostgresTestBase {
         Future<?> waiting;
         try {
             source.sql("alter system set synchronous_standby_names = 'nobody'", "select pg_reload_conf()");
-            await().atMost(Duration.ofSeconds(40))
-                    .until(() -> source.ask("show synchronous_standby_names").equals("nobody"));
+            await().until(() -> source.ask("show synchronous_standby_names").equals("nobody"));
 
             // when: many tables, each with a type of its own
             StringBuilder sql = new StringBuilder("begin; ");
@@ -302,13 +295,12 @@ class WholeServerIT extends PostgresTestBase {
             assertThat(source.lines(20))
                     .startsWith("insert x.made0 key={\"id\":1} {\"id\":1,\"moods\":\"{a}\"} unparsed=[\"moods\"]")
                     .allMatch(line -> line.endsWith("\"moods\":\"{a}\"} unparsed=[\"moods\"]"));
-            await().atMost(Duration.ofSeconds(40))
-                    .until(() -> replicator.status().valuesAsText() >= 20);
+            await().until(() -> replicator.status().valuesAsText() >= 20);
         } finally {
             source.sql("alter system reset synchronous_standby_names", "select pg_reload_conf()");
         }
         waiting.get();
-        await().atMost(Duration.ofSeconds(20)).until(() -> {
+        await().until(() -> {
             source.sql("insert into made7 select max(id) + 1, '{a}' from made7");
             return EventText.lines(source.log.events()).stream().anyMatch(line -> line.endsWith("\"moods\":[\"a\"]}"));
         });

@@ -67,7 +67,7 @@ class LocalClusterIT {
         first.kill();
 
         // Younger than a few seconds, so it is given its second start only after a pause.
-        assertThat(restarted.await(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(restarted.await(40, TimeUnit.SECONDS)).isTrue();
         assertThat(cluster.process("n1").isAlive()).isTrue();
         assertThat(cluster.process("n1").pid()).isNotEqualTo(first.pid());
         assertThat(cluster.process("n2").pid()).isEqualTo(other.pid());

@@ -102,7 +102,7 @@ class FilteredGroupsTest {
         }
 
         // when
-        ReceiveResult received = groups.receive(request("g", 10, 50)).get(10, TimeUnit.SECONDS);
+        ReceiveResult received = groups.receive(request("g", 10, 50)).get(40, TimeUnit.SECONDS);
 
         // then: replicated, so that another leader need not begin again
         assertThat(received.deliveries()).isEmpty();

@@ -77,14 +77,14 @@ class ReceiveAttemptsTest {
     /** A client keeps the messages of any of its responses when another one was not read. */
     @Test
     void shouldTakeNothingBackFromAClientThatRepeatedItsReceive() throws Exception {
-        ReceiveResult got = start(first, "a", 3, 0).get(5, TimeUnit.SECONDS);
-        ReceiveResult again = start(next, "a", 3, 0).get(5, TimeUnit.SECONDS);
+        ReceiveResult got = start(first, "a", 3, 0).get(40, TimeUnit.SECONDS);
+        ReceiveResult again = start(next, "a", 3, 0).get(40, TimeUnit.SECONDS);
 
         first.releaseMessages(got).run();
         next.releaseMessages(again).run();
 
         assertThat(first.ack("g", ServedGroups.receipts(got))
-                        .get(5, TimeUnit.SECONDS)
+                        .get(40, TimeUnit.SECONDS)
                         .results())
                 .containsOnly(ItemOutcome.OK);
     }

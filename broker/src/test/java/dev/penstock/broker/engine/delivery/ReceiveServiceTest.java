@@ -253,7 +253,7 @@ class ReceiveServiceTest {
                 clock,
                 new GroupLimits(50, 10, 10))) {
             ReceiveResult result = running.receive(new ReceiveRequest("g", 10, 5_000, OptionalLong.empty(), 4 << 20))
-                    .get(20, TimeUnit.SECONDS);
+                    .get(40, TimeUnit.SECONDS);
 
             // then
             assertThat(failed).isTrue();

@@ -15,7 +15,6 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.StartPosition;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -71,13 +70,13 @@ class ExpiryTaskTest {
         try (RepeatedProposal task = new RepeatedProposal(
                 new ExpiryTask(), submitter, log, scheduler, log.leadership().term())) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> submitter.calls() >= 2);
+            await().until(() -> submitter.calls() >= 2);
 
             // when
             submitter.repair();
 
             // then
-            await().atMost(Duration.ofSeconds(20)).until(() -> group().leased() == 0);
+            await().until(() -> group().leased() == 0);
         }
     }
 
@@ -88,13 +87,13 @@ class ExpiryTaskTest {
         try (RepeatedProposal task = new RepeatedProposal(
                 new ExpiryTask(), submitter, log, scheduler, log.leadership().term())) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> submitter.calls() >= 2);
+            await().until(() -> submitter.calls() >= 2);
 
             // when
             submitter.repair();
 
             // then
-            await().atMost(Duration.ofSeconds(20)).until(() -> group().leased() == 0);
+            await().until(() -> group().leased() == 0);
         }
     }
 }

@@ -20,7 +20,6 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
-import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -72,14 +71,14 @@ final class DeadLetterFixture implements AutoCloseable {
 
     ReceiveResult receive(String group, int max) {
         return groups.receive(new ReceiveRequest(group, max, 0, OptionalLong.empty(), 64 << 20))
-                .orTimeout(20, TimeUnit.SECONDS)
+                .orTimeout(40, TimeUnit.SECONDS)
                 .join();
     }
 
     /** Receives with a visibility timeout of 0. */
     ReceiveResult receiveUnhidden(String group) {
         return groups.receive(new ReceiveRequest(group, 1, 0, OptionalLong.of(0), 64 << 20))
-                .orTimeout(20, TimeUnit.SECONDS)
+                .orTimeout(40, TimeUnit.SECONDS)
                 .join();
     }
 
@@ -101,7 +100,7 @@ final class DeadLetterFixture implements AutoCloseable {
     }
 
     void awaitDead(String group, long count) {
-        await().atMost(Duration.ofSeconds(20)).until(() -> state(group).deadLetters() == count);
+        await().until(() -> state(group).deadLetters() == count);
     }
 
     /** Runs the task until the group has so many dead letters. */

@@ -19,7 +19,6 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.StartPosition;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -150,7 +149,7 @@ class DeadLetterTaskTest {
         f.log.hold();
         try (DeadLetterTask old = f.task()) {
             assertThat(old).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> f.log.queuedEntries() == 1);
+            await().until(() -> f.log.queuedEntries() == 1);
         }
 
         // when
@@ -158,7 +157,7 @@ class DeadLetterTaskTest {
         f.log.lead(true);
         try (DeadLetterTask next = f.task()) {
             assertThat(next).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> f.log.queuedEntries() == 2);
+            await().until(() -> f.log.queuedEntries() == 2);
             f.log.release(false);
             f.log.stopHolding();
             f.awaitDead("g", 3);
@@ -179,9 +178,9 @@ class DeadLetterTaskTest {
         f.submitter.breakDown();
         try (DeadLetterTask task = f.task()) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> f.submitter.calls() >= 2);
+            await().until(() -> f.submitter.calls() >= 2);
             f.submitter.refuse(SubmitFailed.Reason.DISK_FULL);
-            await().atMost(Duration.ofSeconds(20)).until(() -> f.submitter.calls() >= 4);
+            await().until(() -> f.submitter.calls() >= 4);
 
             f.submitter.repair();
 
@@ -245,8 +244,7 @@ class DeadLetterTaskTest {
         f.fail("g", 1);
         try (DeadLetterTask task = f.task()) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> f.state("retries").ready() == 1);
+            await().until(() -> f.state("retries").ready() == 1);
         }
 
         // when, then

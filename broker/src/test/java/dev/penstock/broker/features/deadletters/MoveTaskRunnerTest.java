@@ -42,7 +42,7 @@ class MoveTaskRunnerTest {
         f.groups.deadLetters().startMove(from, to, 0).join();
         try (RepeatedProposal task = task()) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> !moveOf(from).isRunning());
+            await().until(() -> !moveOf(from).isRunning());
         }
         return moveOf(from);
     }
@@ -69,7 +69,7 @@ class MoveTaskRunnerTest {
         // when
         try (DeadLetterTask task = f.task()) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> f.state("dead").ready() == 3);
+            await().until(() -> f.state("dead").ready() == 3);
         }
 
         // then
@@ -110,7 +110,7 @@ class MoveTaskRunnerTest {
         f.fail("g", 9);
         try (DeadLetterTask task = f.task()) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> f.state("dead").ready() == 9);
+            await().until(() -> f.state("dead").ready() == 9);
         }
         f.fail("dead", 4);
         assertThat(f.state("dead").deadLetters()).isEqualTo(4);
@@ -136,7 +136,7 @@ class MoveTaskRunnerTest {
         f.log.hold();
         try (RepeatedProposal old = task()) {
             assertThat(old).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> f.log.queuedEntries() == 1);
+            await().until(() -> f.log.queuedEntries() == 1);
         }
 
         // when
@@ -144,10 +144,10 @@ class MoveTaskRunnerTest {
         f.log.lead(true);
         try (RepeatedProposal next = task()) {
             assertThat(next).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> f.log.queuedEntries() == 2);
+            await().until(() -> f.log.queuedEntries() == 2);
             f.log.release(false);
             f.log.stopHolding();
-            await().atMost(Duration.ofSeconds(20)).until(() -> !moveOf("g").isRunning());
+            await().until(() -> !moveOf("g").isRunning());
         }
 
         // then
@@ -169,11 +169,9 @@ class MoveTaskRunnerTest {
         f.log.advanceOnly(1_000);
         try (RepeatedProposal task = task()) {
             assertThat(task).isNotNull();
-            await().during(Duration.ofMillis(300))
-                    .atMost(Duration.ofSeconds(20))
-                    .until(() -> moveOf("g").moved() == 2);
+            await().during(Duration.ofMillis(300)).until(() -> moveOf("g").moved() == 2);
             f.log.advanceOnly(1_000);
-            await().atMost(Duration.ofSeconds(20)).until(() -> moveOf("g").moved() == 4);
+            await().until(() -> moveOf("g").moved() == 4);
         }
 
         assertThat(f.groups

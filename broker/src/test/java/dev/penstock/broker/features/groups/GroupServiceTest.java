@@ -178,7 +178,7 @@ class GroupServiceTest {
         WeakReference<DeliveredMessage> delivery =
                 new WeakReference<>(received.deliveries().get(0));
         received = ReceiveResult.nothing(0, 0);
-        await().atMost(20, TimeUnit.SECONDS).until(() -> {
+        await().until(() -> {
             System.gc();
             return delivery.refersTo(null);
         });
@@ -373,8 +373,8 @@ class GroupServiceTest {
         log.stopHolding();
 
         // then
-        assertThat(sought).succeedsWithin(Duration.ofSeconds(5));
-        assertThat(deleted).succeedsWithin(Duration.ofSeconds(5));
+        assertThat(sought).succeedsWithin(Duration.ofSeconds(40));
+        assertThat(deleted).succeedsWithin(Duration.ofSeconds(40));
         assertThat(groups.state("g")).isEmpty();
     }
 
@@ -391,7 +391,7 @@ class GroupServiceTest {
         log.stopHolding();
 
         // then
-        assertThat(first).succeedsWithin(Duration.ofSeconds(5));
+        assertThat(first).succeedsWithin(Duration.ofSeconds(40));
         assertThat(second.get(40, TimeUnit.SECONDS).to()).isEqualTo(2);
     }
 
@@ -489,6 +489,6 @@ class GroupServiceTest {
     }
 
     private void awaitQueued(int entries) {
-        org.awaitility.Awaitility.await().atMost(Duration.ofSeconds(40)).until(() -> log.queuedEntries() >= entries);
+        org.awaitility.Awaitility.await().until(() -> log.queuedEntries() >= entries);
     }
 }

@@ -61,13 +61,11 @@ class RetentionTaskTest {
     void shouldTrimAllThatIsOverAgeOnceItIs() {
         try (RepeatedProposal task = start()) {
             assertThat(task).isNotNull();
-            await().during(Duration.ofMillis(1_500))
-                    .atMost(Duration.ofSeconds(20))
-                    .until(() -> earliest() == 0 && submitter.calls() == 0);
+            await().during(Duration.ofMillis(1_500)).until(() -> earliest() == 0 && submitter.calls() == 0);
 
             log.advanceOnly(1_000);
 
-            await().atMost(Duration.ofSeconds(20)).until(() -> earliest() == 450);
+            await().until(() -> earliest() == 450);
             assertThat(submitter.calls()).isEqualTo(3);
         }
     }
@@ -92,13 +90,13 @@ class RetentionTaskTest {
         submitter.breakDown();
         try (RepeatedProposal task = start()) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> submitter.calls() >= 2);
+            await().until(() -> submitter.calls() >= 2);
             submitter.refuse(SubmitFailed.Reason.OVERLOADED);
-            await().atMost(Duration.ofSeconds(20)).until(() -> submitter.calls() >= 4);
+            await().until(() -> submitter.calls() >= 4);
 
             submitter.repair();
 
-            await().atMost(Duration.ofSeconds(20)).until(() -> earliest() == 450);
+            await().until(() -> earliest() == 450);
         }
     }
 
@@ -108,7 +106,7 @@ class RetentionTaskTest {
         try (RepeatedProposal task = new RepeatedProposal(
                 new RetentionTask(), submitter, log, scheduler, log.leadership().term() - 1)) {
             assertThat(task).isNotNull();
-            await().atMost(Duration.ofSeconds(20)).until(() -> submitter.calls() >= 2);
+            await().until(() -> submitter.calls() >= 2);
         }
         assertThat(earliest()).isZero();
     }

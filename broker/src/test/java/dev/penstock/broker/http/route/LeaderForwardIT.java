@@ -173,11 +173,12 @@ class LeaderForwardIT {
     void shouldCancelAtTheLeaderWhenTheClientHangsUp() throws IOException {
         // given a long poll through the follower
         try (RawClient client = follower.connect()) {
-            client.send(RawClient.request("POST", RECEIVE, TestNode.ADMIN, "{\"wait\":\"20s\"}"));
+            client.send(RawClient.request("POST", RECEIVE, TestNode.ADMIN, "{\"wait\":\"60s\"}"));
             await().until(() -> leader.pending.get() == 1);
         }
 
         // when its client has gone and a message comes
+        // The bound is shorter than the poll, which would otherwise end by itself.
         await().atMost(Duration.ofSeconds(40)).until(() -> leader.pending.get() == 0);
         leader.groups.insert(1);
 

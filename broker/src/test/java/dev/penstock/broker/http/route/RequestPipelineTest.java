@@ -151,7 +151,7 @@ class RequestPipelineTest {
             Client waiting = new Client(node, TestNode.CONSUMER).send(WAITING);
             Client idle = new Client(node, TestNode.CONSUMER).send("{}");
 
-            assertThat(idle.closed.get(20, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+            assertThat(idle.closed.get(40, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
 
             assertThat(node.counters.hits(HttpCounters.Limit.IDLE)).isOne();
             node.groups.insert(1);

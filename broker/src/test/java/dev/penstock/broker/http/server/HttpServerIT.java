@@ -152,11 +152,12 @@ class HttpServerIT {
     void shouldTakeNoMessageForAClientThatHungUpInALongPoll() throws IOException {
         // given a long poll whose client goes
         try (RawClient client = node.connect()) {
-            client.send(RawClient.request("POST", "/v1/groups/orders/receive", TestNode.ADMIN, "{\"wait\":\"20s\"}"));
+            client.send(RawClient.request("POST", "/v1/groups/orders/receive", TestNode.ADMIN, "{\"wait\":\"60s\"}"));
             await().until(() -> node.pending.get() == 1);
         }
 
         // when a message comes after
+        // The bound is shorter than the poll, which would otherwise end by itself.
         await().atMost(Duration.ofSeconds(40)).until(() -> node.pending.get() == 0);
         node.groups.insert(1);
 

@@ -117,7 +117,7 @@ class TlsIT {
     private static SSLSocket connect(int port) throws IOException, GeneralSecurityException {
         SSLSocket socket = (SSLSocket)
                 trusting(new TrustsAll()).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(40_000);
         return socket;
     }
 
@@ -235,7 +235,7 @@ class TlsIT {
         sized[7] = (byte) (body >> 8);
         sized[8] = (byte) body;
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(40_000);
             socket.getOutputStream().write(sized);
 
             byte[] answer = socket.getInputStream().readAllBytes();

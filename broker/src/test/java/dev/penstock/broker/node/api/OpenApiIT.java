@@ -101,8 +101,7 @@ class OpenApiIT {
                         "update orders set status = 'paid' where id = 1",
                         "delete from orders where id = 5",
                         "select pg_logical_emit_message(true, 'app', 'hello')");
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.get(node, "/v1/streams/main/events").contains("hello"));
+        await().until(() -> cluster.get(node, "/v1/streams/main/events").contains("hello"));
     }
 
     @AfterAll
@@ -143,7 +142,7 @@ class OpenApiIT {
                 send("POST", "/v1/groups/counted/nack", ADMIN, "{\"receipts\":[" + messages.at("/1/receipt") + "]}"));
         expect(200, send("GET", "/v1/me", STRANGER, ""));
 
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(cluster.get(cluster.leader(), "/metrics"))
                     .contains(
                             "penstock_group_dead_messages_total{group=\"counted\"} 1",
@@ -234,8 +233,7 @@ class OpenApiIT {
                             "/v1/sinks",
                             ADMIN,
                             "{\"name\":\"lake\",\"type\":\"archive\",\"file_age\":\"1s\",\"target\":" + target + "}"));
-            await().atMost(Duration.ofSeconds(60))
-                    .until(
+            await().until(
                             () -> cluster.get(node, "/v1/groups/lake"),
                             group -> !group.contains("\"floor\":\"0000000000000000\""));
         }
@@ -314,8 +312,7 @@ class OpenApiIT {
     private String streamWithoutASource() throws Exception {
         String source = CRM.replace(SOURCE_URL, cluster.sourceUrl()).replace("\"crm\"", "\"removed\"");
         expect(201, send("POST", "/v1/sources", ADMIN, source));
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.get(node, "/v1/sources/removed").contains("\"phase\":\"ready\""));
+        await().until(() -> cluster.get(node, "/v1/sources/removed").contains("\"phase\":\"ready\""));
         expect(200, send("DELETE", "/v1/sources/removed?drop=true", ADMIN, ""));
         return "removed";
     }
@@ -349,19 +346,18 @@ class OpenApiIT {
     }
 
     private void loseTheSlot() {
-        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
+        await().ignoreExceptions().until(() -> {
             cluster.postgres()
                     .execute(
                             "select pg_terminate_backend(active_pid) from pg_replication_slots where active_pid is not null",
                             "select pg_drop_replication_slot(slot_name) from pg_replication_slots");
             return true;
         });
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.get(node, "/v1/sources/main").contains("\"state\":\"stopped\""));
+        await().until(() -> cluster.get(node, "/v1/sources/main").contains("\"state\":\"stopped\""));
     }
 
     private void awaitDeadLetter() {
-        await().atMost(Duration.ofSeconds(20)).until(() -> {
+        await().until(() -> {
             JsonNode found = expect(200, send("GET", "/v1/groups/orders-worker/dead-letters", ADMIN, ""))
                     .at("/dead_letters/0/dead_letter");
             live.put(DEAD_LETTER, found.asText());

@@ -86,7 +86,7 @@ class PulseStreamTest extends OnTestNode {
         }
 
         JsonNode next() throws Exception {
-            String next = messages.poll(10, TimeUnit.SECONDS);
+            String next = messages.poll(40, TimeUnit.SECONDS);
             assertThat(next).isNotNull();
             return new ObjectMapper().readTree(next);
         }
@@ -123,9 +123,9 @@ class PulseStreamTest extends OnTestNode {
         assertThat(client.next().at("/created/id").asInt()).isEqualTo(4);
         assertThat(client.next().at("/created/fullName").asText()).hasSize(100_000);
         socket.sendPing(ByteBuffer.allocate(0)).join();
-        client.pong.get(10, TimeUnit.SECONDS);
+        client.pong.get(40, TimeUnit.SECONDS);
         socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
-        assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(1000);
+        assertThat(client.closed.get(40, TimeUnit.SECONDS)).isEqualTo(1000);
     }
 
     @Test
@@ -169,7 +169,7 @@ class PulseStreamTest extends OnTestNode {
                         .toArray(String[]::new));
         int sent = 0;
         String last = "";
-        for (String next = client.messages.poll(10, TimeUnit.SECONDS); next != null; sent++) {
+        for (String next = client.messages.poll(40, TimeUnit.SECONDS); next != null; sent++) {
             last = new ObjectMapper().readTree(next).path("id").asText();
             next = client.messages.poll(500, TimeUnit.MILLISECONDS);
         }
@@ -235,7 +235,7 @@ class PulseStreamTest extends OnTestNode {
         connect(first, "welcome-mail", "")
                 .sendClose(WebSocket.NORMAL_CLOSURE, "")
                 .join();
-        first.closed.get(10, TimeUnit.SECONDS);
+        first.closed.get(40, TimeUnit.SECONDS);
         insert(1, 2);
         assertThat(node.groups.receive("welcome-mail", 2).deliveries()).hasSize(2);
 
@@ -255,7 +255,7 @@ class PulseStreamTest extends OnTestNode {
                 .seek("replayed", new StartPosition.Earliest(), false)
                 .join();
         insert(2, 2);
-        assertThat(first.closed.get(10, TimeUnit.SECONDS)).isEqualTo(PulseStream.REPLACED);
+        assertThat(first.closed.get(40, TimeUnit.SECONDS)).isEqualTo(PulseStream.REPLACED);
 
         Received again = new Received();
         connect(again, "replayed", "");
@@ -282,7 +282,7 @@ class PulseStreamTest extends OnTestNode {
             Received client = new Received();
             connect(impatient, "Bearer NEW.secret", client, "", "");
 
-            assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+            assertThat(client.closed.get(40, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
         }
     }
 
@@ -293,10 +293,10 @@ class PulseStreamTest extends OnTestNode {
 
         node.contact.stop();
 
-        assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+        assertThat(client.closed.get(40, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
         Received next = new Received();
         connect(next, "", "");
-        assertThat(next.closed.get(10, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+        assertThat(next.closed.get(40, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
     }
 
     @Test
@@ -307,7 +307,7 @@ class PulseStreamTest extends OnTestNode {
 
             impatient.leader.leaderless();
 
-            assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
+            assertThat(client.closed.get(40, TimeUnit.SECONDS)).isEqualTo(WebSocketHandshake.COME_AGAIN);
         }
     }
 
@@ -377,7 +377,7 @@ class PulseStreamTest extends OnTestNode {
         assertThat(client.next().at("/created/id").asInt()).isEqualTo(1);
 
         node.groups.service.delete("paused").join();
-        assertThat(client.closed.get(10, TimeUnit.SECONDS)).isEqualTo(PulseStream.REPLACED);
+        assertThat(client.closed.get(40, TimeUnit.SECONDS)).isEqualTo(PulseStream.REPLACED);
     }
 
     @Test

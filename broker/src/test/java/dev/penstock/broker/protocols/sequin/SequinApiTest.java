@@ -239,6 +239,7 @@ class SequinApiTest extends OnTestNode {
         await().until(() -> node.pending.get() == 1);
 
         client.close();
+        // The bound is shorter than the poll, which would otherwise end by itself.
         await().atMost(Duration.ofSeconds(40)).until(() -> node.pending.get() == 0);
         node.groups.insert(1);
 

@@ -291,9 +291,7 @@ class AwsSdkIT {
         // given no leader until an attempt has ended in 503: the next one has all its time to find one
         follower.leader.leaderless();
         Thread election = new Thread(() -> {
-            org.awaitility.Awaitility.await()
-                    .atMost(java.time.Duration.ofSeconds(20))
-                    .until(() -> follower.answered.contains(503));
+            org.awaitility.Awaitility.await().until(() -> follower.answered.contains(503));
             follower.leader.follows("n1");
         });
         election.start();

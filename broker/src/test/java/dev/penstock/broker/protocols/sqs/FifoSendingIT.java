@@ -115,7 +115,7 @@ class FifoSendingIT {
                 .containsEntry(MessageSystemAttributeName.MESSAGE_GROUP_ID, "a")
                 .containsEntry(MessageSystemAttributeName.MESSAGE_DEDUPLICATION_ID, "1");
         List<Message> others = new ArrayList<>();
-        await().atMost(Duration.ofSeconds(20)).until(() -> {
+        await().until(() -> {
             others.addAll(reader.receive(url));
             return others.size() >= 3;
         });

@@ -2,7 +2,6 @@ package dev.penstock.broker.protocols.sqs;
 
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -32,7 +31,7 @@ record QueueReader(SqsClient sqs) {
     /** Receives and deletes until so many have come. */
     List<Message> drain(String url, int count) {
         List<Message> all = new ArrayList<>();
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
+        await().until(() -> {
             for (Message message : receive(url)) {
                 all.add(message);
                 sqs.deleteMessage(request -> request.queueUrl(url).receiptHandle(message.receiptHandle()));

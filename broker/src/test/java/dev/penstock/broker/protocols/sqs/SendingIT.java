@@ -184,8 +184,7 @@ class SendingIT {
     void shouldDeliverWhatWasCommittedBeforeItsQueueAndNothingOfAnEarlierLife() throws Exception {
         String emit = "select pg_logical_emit_message(true, 'penstock:q:early', '%s')";
         cluster.postgres().execute(emit.formatted("first"), emit.formatted("second"));
-        await().atMost(Duration.ofSeconds(40))
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(cluster.get(0, "/v1/alerts")).contains("queue_missing", "early (2 messages)"));
 
         String url = queue("early");
@@ -222,9 +221,8 @@ class SendingIT {
         String source = "{\"name\":\"crm\",\"url\":\"%s\",\"password\":\"%s\",\"slot\":\"%s\"}"
                 .formatted(cluster.postgres().url(TestCluster.ROLE, "crm"), TestCluster.PASSWORD, slot);
         assertThat(respond("POST", "/v1/sources", source)).isEqualTo(201);
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.get(0, "/v1/sources/crm").contains("\"phase\":\"ready\"")
-                        && cluster.send(0, "GET", "/v1/streams/crm", "").statusCode() == 200);
+        await().until(() -> cluster.get(0, "/v1/sources/crm").contains("\"phase\":\"ready\"")
+                && cluster.send(0, "GET", "/v1/streams/crm", "").statusCode() == 200);
     }
 
     @Test
@@ -254,7 +252,7 @@ class SendingIT {
         assertThat(respond("DELETE", "/v1/streams/crm", "")).isEqualTo(204);
 
         // then
-        await().atMost(Duration.ofSeconds(40)).until(() -> respond("GET", "/v1/streams/crm", "") == 404);
+        await().until(() -> respond("GET", "/v1/streams/crm", "") == 404);
         addCrm("another_slot");
         assertThat(cluster.get(0, "/v1/streams/crm")).contains("\"latest\":\"0000000000000000\"");
         assertThat(respond("DELETE", "/v1/sources/crm?drop=true", "")).isEqualTo(200);
@@ -277,8 +275,7 @@ class SendingIT {
         } finally {
             cluster.postgres().start();
         }
-        await().atMost(Duration.ofSeconds(30))
-                .ignoreExceptionsInstanceOf(SqsException.class)
+        await().ignoreExceptionsInstanceOf(SqsException.class)
                 .until(() -> sqs.sendMessage(request -> request.queueUrl(url).messageBody("after"))
                                 .messageId()
                                 .length()

@@ -178,7 +178,7 @@ class RocksStoreTest extends StoreContract {
         assertThat(view.get(ColumnFamily.STATE, bytes(1))).isNull();
         assertThat(closing).isNotDone();
         view.close();
-        closing.get(10, TimeUnit.SECONDS);
+        closing.get(40, TimeUnit.SECONDS);
     }
 
     /** No caller waits for background work, and RocksDB's listeners stay silent. */

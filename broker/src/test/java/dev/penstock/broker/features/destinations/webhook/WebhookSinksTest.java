@@ -18,7 +18,6 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,7 +55,7 @@ class WebhookSinksTest {
     }
 
     private EndpointRequest next() {
-        await().atMost(Duration.ofSeconds(30)).until(() -> !webhooks.requests.isEmpty());
+        await().until(() -> !webhooks.requests.isEmpty());
         return webhooks.requests.remove();
     }
 
@@ -91,8 +90,7 @@ class WebhookSinksTest {
         String body = new String(request.body(), StandardCharsets.UTF_8);
         assertThat(body).startsWith("{\"id\":\"" + header(request, "webhook-id") + "\"");
         assertThat(signatures(request)).containsExactly(signature(request, secret));
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> webhooks.groups.describe("hook").lowWatermark() == 1);
+        await().until(() -> webhooks.groups.describe("hook").lowWatermark() == 1);
         assertThat(webhooks.sinks.attempts("hook"))
                 .singleElement()
                 .satisfies(attempt -> assertThat(
@@ -139,7 +137,7 @@ class WebhookSinksTest {
         webhooks.events.insert(Events.ORDERS, 1);
         EndpointRequest first = next();
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
+        await().until(() -> {
             webhooks.log.advance(5_000);
             return !webhooks.requests.isEmpty();
         });
@@ -156,7 +154,7 @@ class WebhookSinksTest {
         webhooks.events.insert(Events.ORDERS, 1);
         String first = header(next(), "webhook-id");
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> webhooks.served.ofWebhooks.disabled.contains("hook"));
+        await().until(() -> webhooks.served.ofWebhooks.disabled.contains("hook"));
         StoredSink disabled = webhooks.service.named("hook");
         assertThat(disabled.group().paused()).isTrue();
         assertThat(disabled.disabled().whole()).contains("410");
@@ -176,7 +174,7 @@ class WebhookSinksTest {
             create(impatient, Webhook.Format.NATIVE, 1);
             impatient.events.insert(Events.ORDERS, 1);
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> impatient.served.ofWebhooks.disabled.contains("hook"));
+            await().until(() -> impatient.served.ofWebhooks.disabled.contains("hook"));
             assertThat(impatient.service.named("hook").disabled().whole()).contains("no request succeeded since");
         }
     }

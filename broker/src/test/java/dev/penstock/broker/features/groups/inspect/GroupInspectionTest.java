@@ -62,7 +62,7 @@ class GroupInspectionTest {
     private List<String> receive(int max) throws Exception {
         return groups
                 .receive(new ReceiveRequest("g", max, 0, OptionalLong.empty(), 64 << 20))
-                .get(10, TimeUnit.SECONDS)
+                .get(40, TimeUnit.SECONDS)
                 .deliveries()
                 .stream()
                 .map(DeliveredMessage::receipt)

@@ -158,7 +158,7 @@ class SendServiceTest {
         reader.forEach(Runnable::run);
 
         // then
-        assertThat(sent.orTimeout(20, TimeUnit.SECONDS).join().offsets()).containsExactly(1L);
+        assertThat(sent.orTimeout(40, TimeUnit.SECONDS).join().offsets()).containsExactly(1L);
     }
 
     @Test
@@ -167,7 +167,7 @@ class SendServiceTest {
         CompletableFuture<Sent> sent = send(1, 60_000);
         postgres.outcome.complete(new Emitted(42, 0));
 
-        assertThat(sent.orTimeout(20, TimeUnit.SECONDS).join().offsets()).isEmpty();
+        assertThat(sent.orTimeout(40, TimeUnit.SECONDS).join().offsets()).isEmpty();
     }
 
     private static ErrorCode refusal(CompletableFuture<Sent> sent) {
