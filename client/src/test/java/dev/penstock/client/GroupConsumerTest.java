@@ -346,12 +346,12 @@ class GroupConsumerTest {
     }
 
     @Test
-    @Timeout(7)
     void shouldNotWaitForTheHandlerThatClosesIt() {
         // given
         group(1, "30s");
         GroupConsumer[] consumer = new GroupConsumer[1];
-        consumer[0] = consumer(message -> consumer[0].close(), ConsumeOptions.defaults());
+        consumer[0] = consumer(
+                message -> consumer[0].close(), ConsumeOptions.defaults().stopTimeout(Duration.ofHours(1)));
 
         // when
         consumer[0].run();

@@ -3,6 +3,7 @@ package dev.penstock.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.penstock.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.base.ports.CommandSubmitter.SubmitResult;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.apache.ratis.server.impl.AppendChain;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,15 +66,17 @@ class RaftNodeIT {
             cluster.awaitLeader();
             cluster.append(CountingMachine.append(1, 1, 8));
             cluster.awaitSameState();
-            // Several: one of them may be followed by a mark, which comes every ten seconds.
-            for (long id : new long[] {2, 3, 4}) {
-                // when
-                cluster.append(CountingMachine.append(1, id, 8));
-                // then
-                await().atMost(Duration.ofSeconds(6))
-                        .until(() -> cluster.members.values().stream()
-                                .allMatch(member -> member.machine().counts().containsKey(id)));
-            }
+            // when, then: by heartbeats, and by the marks that come every ten seconds, these would take over three
+            // minutes
+            assertTimeoutPreemptively(TestCluster.PATIENCE, () -> {
+                for (long id : LongStream.rangeClosed(2, 41).toArray()) {
+                    cluster.append(CountingMachine.append(1, id, 8));
+                    await().pollInterval(Duration.ofMillis(5))
+                            .until(() -> cluster.members.values().stream()
+                                    .allMatch(
+                                            member -> member.machine().counts().containsKey(id)));
+                }
+            });
         }
     }
 

@@ -12,9 +12,11 @@ import dev.penstock.broker.features.sources.SlotGuard;
 import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.streams.DiskShareInputs;
 import dev.penstock.storage.machine.MachineView;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Order(2)
@@ -56,9 +58,19 @@ class LeaderTasksTest {
         }
     };
 
+    @Test
+    void shouldEndItsThread() throws Exception {
+        assertEndsWithin(Duration.ofSeconds(40));
+    }
+
     /** The tasks of a leader without traffic rest for seconds: its stop must not wait for them. */
     @Test
+    @Tag("faults")
     void shouldEndWhileItsTasksRest() throws Exception {
+        assertEndsWithin(Duration.ofSeconds(2));
+    }
+
+    private void assertEndsWithin(Duration limit) throws Exception {
         ClusterSources sources = new ClusterSources(List.of(), state, added -> {
             throw new AssertionError("there is no source");
         });
@@ -73,7 +85,6 @@ class LeaderTasksTest {
 
         tasks.close();
 
-        scheduler.join(2_000);
-        assertThat(scheduler.isAlive()).isFalse();
+        assertThat(scheduler.join(limit)).isTrue();
     }
 }

@@ -106,9 +106,9 @@ class SlotReaderIT {
         }
     }
 
-    private static PgSettings overTls(TestPostgres postgres) throws SQLException {
+    private static PgSettings overTls(TestPostgres postgres, String parameters) throws SQLException {
         postgres.createReader().execute("create publication " + NAME);
-        String url = "jdbc:postgresql://localhost:" + postgres.port() + "/postgres?sslmode=require";
+        String url = "jdbc:postgresql://localhost:" + postgres.port() + "/postgres?sslmode=require" + parameters;
         return new PgSettings(url, TestPostgres.READER, () -> TestPostgres.PASSWORD, NAME, NAME, NAME, 60_000);
     }
 
@@ -116,7 +116,7 @@ class SlotReaderIT {
     @Test
     void shouldReadAllThatHasArrivedWithoutABreak() throws Exception {
         try (TestPostgres postgres = TestPostgres.started();
-                SourceSession session = new PgServer(overTls(postgres)).connect()) {
+                SourceSession session = new PgServer(overTls(postgres, "")).connect()) {
             Lsn start = session.createSlot();
             String end = postgres.query(
                             "select max(pg_logical_emit_message(true, 'p', 'x')) from generate_series(1, 5)")
@@ -138,13 +138,14 @@ class SlotReaderIT {
         }
     }
 
-    /** Closing a TLS socket waits for the server for as long as a read may take, which is 15 seconds here. */
+    /** Closing a TLS socket waits for the server for as long as a read may take, which is ten minutes here. */
     @Test
     void shouldCloseWithoutWaitingForASilentServer() throws Exception {
         try (TestPostgres postgres = TestPostgres.started()) {
-            PgSettings settings = overTls(postgres);
+            PgSettings settings = overTls(postgres, "&socketTimeout=600");
             SourceSession session = new PgServer(settings).connect();
             Connection ofDriver = PgConnections.admin(settings);
+            assertThat(ofDriver.getNetworkTimeout()).isEqualTo(600_000);
             String pids = String.join(
                     " ", postgres.query("select pid from pg_stat_activity where application_name = '" + NAME + "'"));
             assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + pids)
@@ -152,8 +153,8 @@ class SlotReaderIT {
                             .waitFor())
                     .isZero();
             try {
-                assertTimeoutPreemptively(Duration.ofSeconds(14), session::close);
-                assertTimeoutPreemptively(Duration.ofSeconds(14), ofDriver::close);
+                assertTimeoutPreemptively(Duration.ofMinutes(1), session::close);
+                assertTimeoutPreemptively(Duration.ofMinutes(1), ofDriver::close);
             } finally {
                 new ProcessBuilder("sh", "-c", "kill -CONT " + pids).start().waitFor();
             }

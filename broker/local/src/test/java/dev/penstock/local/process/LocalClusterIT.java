@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The supervision of processes, with a shell script in the place of the broker. */
 @Tag("slow")
 class LocalClusterIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> RUNS = List.of("sh", "-c", "touch ready; exec sleep 600");
 
     @TempDir
@@ -57,17 +58,27 @@ class LocalClusterIT {
     }
 
     @Test
+    void shouldStartADeadNodeAgain() throws Exception {
+        assertRestartedWithin(TIMEOUT);
+    }
+
+    @Test
+    @Tag("faults")
     void shouldStartADeadNodeAgainWithinFiveSeconds() throws Exception {
+        assertRestartedWithin(Duration.ofSeconds(5));
+    }
+
+    private void assertRestartedWithin(Duration limit) throws Exception {
         CountDownLatch restarted = new CountDownLatch(1);
         start(RUNS, true, restarted::countDown);
-        cluster.awaitReady(Duration.ofSeconds(10));
+        cluster.awaitReady(TIMEOUT);
         ManagedProcess first = cluster.process("n1");
         ManagedProcess other = cluster.process("n2");
 
         first.kill();
 
         // Younger than a few seconds, so it is given its second start only after a pause.
-        assertThat(restarted.await(40, TimeUnit.SECONDS)).isTrue();
+        assertThat(restarted.await(limit.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(cluster.process("n1").isAlive()).isTrue();
         assertThat(cluster.process("n1").pid()).isNotEqualTo(first.pid());
         assertThat(cluster.process("n2").pid()).isEqualTo(other.pid());
@@ -76,7 +87,7 @@ class LocalClusterIT {
     @Test
     void shouldLeaveAStoppedNodeAloneAndEndItWithTheOthers() throws Exception {
         start(RUNS, true, () -> {});
-        cluster.awaitReady(Duration.ofSeconds(10));
+        cluster.awaitReady(TIMEOUT);
         ManagedProcess process = cluster.process("n1");
         process.signal("STOP");
 
@@ -91,7 +102,7 @@ class LocalClusterIT {
     void shouldLeaveADeadNodeDeadIfTold() throws Exception {
         CountDownLatch restarted = new CountDownLatch(1);
         start(RUNS, false, restarted::countDown);
-        cluster.awaitReady(Duration.ofSeconds(10));
+        cluster.awaitReady(TIMEOUT);
         cluster.process("n1").kill();
 
         assertThat(restarted.await(1, TimeUnit.SECONDS)).isFalse();
@@ -102,7 +113,7 @@ class LocalClusterIT {
     void shouldShowTheLogOfANodeThatGivesUp() throws Exception {
         start(List.of("sh", "-c", "echo the port is taken; exit 3"), false, () -> {});
 
-        assertThatThrownBy(() -> cluster.awaitReady(Duration.ofSeconds(10)))
+        assertThatThrownBy(() -> cluster.awaitReady(TIMEOUT))
                 .hasMessageContaining("status 3")
                 .hasMessageContaining("the port is taken");
     }
@@ -111,7 +122,7 @@ class LocalClusterIT {
     @Test
     void shouldEndNodesAndRemoveFilesWhenTheOwnerOfTheWatchdogDies() throws Exception {
         start(RUNS, false, () -> {});
-        cluster.awaitReady(Duration.ofSeconds(10));
+        cluster.awaitReady(TIMEOUT);
         cluster.process("n2").signal("STOP");
         Path scratch = directory.resolve("scratch");
         Files.createDirectories(scratch.resolve("deep"));
@@ -121,7 +132,7 @@ class LocalClusterIT {
 
         watchdog.abandon();
 
-        Awaitility.await().untilAsserted(() -> {
+        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(cluster.process("n1").isAlive()).isFalse();
             assertThat(cluster.process("n2").isAlive()).isFalse();
             assertThat(file).doesNotExist();
@@ -133,7 +144,7 @@ class LocalClusterIT {
     @Test
     void shouldNotSignalAForgottenProcessAfterAnotherWasForgottenTwice() throws Exception {
         start(RUNS, false, () -> {});
-        cluster.awaitReady(Duration.ofSeconds(10));
+        cluster.awaitReady(TIMEOUT);
         watchdog.forgetNode(cluster.process("n1").pid());
         watchdog.forgetNode(cluster.process("n1").pid());
         watchdog.forgetNode(cluster.process("n2").pid());
@@ -146,7 +157,7 @@ class LocalClusterIT {
     @Test
     void shouldDoNothingWhenDismissed() throws Exception {
         start(RUNS, false, () -> {});
-        cluster.awaitReady(Duration.ofSeconds(10));
+        cluster.awaitReady(TIMEOUT);
         watchdog.close();
 
         assertThat(cluster.process("n1").awaitExit(Duration.ofMillis(300))).isFalse();

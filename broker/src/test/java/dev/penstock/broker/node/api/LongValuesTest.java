@@ -1,7 +1,6 @@
 package dev.penstock.broker.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -16,6 +15,8 @@ import dev.penstock.broker.features.documents.api.TimerResources;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.sinks.types.SinkTypes;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,16 +46,22 @@ class LongValuesTest {
 
         for (Setting<?> setting : settings.stream().distinct().toList()) {
             for (String text : TEXTS) {
-                assertTimeoutPreemptively(
-                        LIMIT,
-                        () -> Stream.of(
-                                        TextNode.valueOf(text),
-                                        Member.array(List.of(text)),
-                                        Member.object(Map.of(text, text)))
-                                .forEach(value -> read(setting, value)),
-                        setting.name() + ": " + Excerpt.of(text));
+                List<JsonNode> values =
+                        List.of(TextNode.valueOf(text), Member.array(List.of(text)), Member.object(Map.of(text, text)));
+
+                assertThat(processorTime(() -> values.forEach(value -> read(setting, value))))
+                        .as("%s: %s", setting.name(), Excerpt.of(text))
+                        .isLessThan(LIMIT);
             }
         }
+    }
+
+    /** Unlike the time on a clock, this does not grow on a busy machine. */
+    private static Duration processorTime(Runnable work) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadCpuTime();
+        work.run();
+        return Duration.ofNanos(threads.getCurrentThreadCpuTime() - before);
     }
 
     private static void read(Setting<?> setting, JsonNode value) {
@@ -69,7 +76,9 @@ class LongValuesTest {
     void shouldSuggestNothingForAHugeWord() {
         List<String> known = Collections.nCopies(1_000, "a".repeat(60));
 
-        assertThat(assertTimeoutPreemptively(LIMIT, () -> DidYouMean.nearest("a".repeat(REPEATS), known, name -> name)))
-                .isEmpty();
+        Duration taken = processorTime(() -> assertThat(DidYouMean.nearest("a".repeat(REPEATS), known, name -> name))
+                .isEmpty());
+
+        assertThat(taken).isLessThan(LIMIT);
     }
 }

@@ -169,11 +169,15 @@ class PulseStreamTest extends OnTestNode {
                         .toArray(String[]::new));
         int sent = 0;
         String last = "";
-        for (String next = client.messages.poll(40, TimeUnit.SECONDS); next != null; sent++) {
+        for (; sent < 900; sent++) {
+            last = client.next().path("id").asText();
+        }
+        // The node has a moment to send more than it may.
+        for (String next = client.messages.poll(500, TimeUnit.MILLISECONDS); next != null; sent++) {
             last = new ObjectMapper().readTree(next).path("id").asText();
             next = client.messages.poll(500, TimeUnit.MILLISECONDS);
         }
-        assertThat(sent).isBetween(900, 1_000);
+        assertThat(sent).isLessThanOrEqualTo(1_000);
 
         socket.sendText(ACK.formatted(last), true).join();
 
