@@ -140,6 +140,8 @@ class ArchiveQueryIT {
         backfillAll(List.of("public.odd", "public.names"));
         postgres.execute("update names set place = 0 where id = 2");
         long before = now();
+        // A source that lags would find the next option in the catalog already, and could not vouch for this time.
+        awaitLook();
         postgres.execute(
                 "alter publication penstock set (publish = 'insert, update')", "delete from names where id = 1");
         awaitLook();
