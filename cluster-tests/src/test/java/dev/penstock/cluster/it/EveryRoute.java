@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes requests about some events for each operation and format of the OpenAPI document. A new GET joins by its parameters. Any
- * other new operation fails here until it has a body below, or is listed as one that reads no events.
+ * other new operation fails {@code EveryRouteTest} until it has a body below, or is listed as one that reads no events.
  */
 final class EveryRoute {
 
@@ -88,10 +88,15 @@ final class EveryRoute {
         return all;
     }
 
+    /** Returns values for the parameters of paths, beside the group, the event and its dead letter. */
+    static Map<String, String> names(String stream, String sink, String webhook, String snapshot) {
+        return Map.of("stream", stream, "source", stream, "sink", sink, "webhook", webhook, "snapshot", snapshot);
+    }
+
     /**
      * Returns the requests about one event, for all operations but the receives.
      *
-     * @param names values for the parameters of paths, beside the group, the event and its dead letter
+     * @param names the result of {@link #names}
      */
     List<Call> about(int offset, String deadLetter, Map<String, String> names) {
         List<Call> calls = new ArrayList<>();

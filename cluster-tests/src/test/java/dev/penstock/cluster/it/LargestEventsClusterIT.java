@@ -237,16 +237,10 @@ class LargestEventsClusterIT {
                         .required("token")
                         .asText());
         List<String> pushed = sinks.groups();
-        Map<String, String> names = Map.of(
-                "stream",
+        Map<String, String> names = EveryRoute.names(
                 ClusterRig.STREAM,
-                "source",
-                ClusterRig.STREAM,
-                "sink",
                 pushed.get(0),
-                "webhook",
                 "every-webhook",
-                "snapshot",
                 admin.ok("POST", "/v1/backup/snapshots", "")
                         .json()
                         .required("id")

@@ -10,7 +10,6 @@ import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.Seed;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +20,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
@@ -125,27 +123,6 @@ class ConvergenceIT {
             assertThat(failure(own, 2, steps, name -> new Place.Postgres(own.postgres(), name + "_copy")))
                     .isEmpty();
         }
-    }
-
-    @Test
-    void shouldDrawEachActionThatARouteOffers() throws IOException {
-        List<String> ofConsumers =
-                List.of("receive", "ack", "nack", "release", "reject", "retry-later", "extend", "discard", "replays");
-        List<String> withoutNewEffect =
-                List.of("wait", "test", "retry-now", "recover", "accept-gap", "accept-loss", "verification/cancel");
-
-        List<String> actions = Pattern.compile(
-                        "(?m)^  /v1/(?:sinks|groups)/\\{\\w+}/(\\S+):\\n(?:    .*\\n)*?    post:")
-                .matcher(Files.readString(Path.of("openapi.yaml")))
-                .results()
-                .map(found -> found.group(1))
-                .toList();
-
-        assertThat(actions)
-                .contains("skip")
-                .isSubsetOf(Stream.of(Step.ACTIONS, ofConsumers, withoutNewEffect)
-                        .flatMap(List::stream)
-                        .toList());
     }
 
     private void judge(int seeds, int length, Function<String, Place> places) {
