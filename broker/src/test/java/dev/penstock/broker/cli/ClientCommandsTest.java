@@ -407,17 +407,6 @@ public class ClientCommandsTest extends OnFakeApi {
     }
 
     @Test
-    void shouldTailFromTheEndByDefault() {
-        api.responses("GET /v1/streams/main", STREAM)
-                .responses(
-                        "GET /v1/streams/main/events?limit=1&offset=0000000000000009&wait=20s",
-                        "{\"events\":[" + EVENT + "],\"next\":\"0000000000000010\"}");
-
-        assertThat(run("tail", "main", "--limit", "1", "-o", "json").out().strip())
-                .isEqualTo(EVENT);
-    }
-
-    @Test
     void shouldSayThatItWaitsForAnOffsetBeyondTheEnd() {
         api.responses("GET /v1/streams/main", STREAM)
                 .responses(

@@ -237,14 +237,20 @@ class TransactionsIT extends PostgresTestBase {
         source.events(1);
 
         // when
+        source.sql("select pg_terminate_backend(active_pid, 60000) from pg_replication_slots where slot_name = '"
+                + source.slot + "'");
+        source.sql("alter table t rename a to b", "insert into t values (2, 'y')");
+        source.events(2);
+        // and when the next change falls between two leaders
         first.close();
-        source.sql("insert into t values (2, 'y')");
+        source.sql("alter table t drop b, add c int", "insert into t values (3, 7)");
         source.start(source.config(), source.log, 2);
 
         // then
-        assertThat(source.lines(2))
+        assertThat(source.lines(3))
                 .containsExactly(
                         "insert x.t key={\"id\":1} {\"id\":1,\"a\":\"x\"}",
-                        "insert x.t key={\"id\":2} {\"id\":2,\"a\":\"y\"}");
+                        "insert x.t key={\"id\":2} {\"id\":2,\"b\":\"y\"}",
+                        "insert x.t key={\"id\":3} {\"id\":3,\"c\":7}");
     }
 }

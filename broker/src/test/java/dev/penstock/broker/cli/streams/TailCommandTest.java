@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.penstock.broker.cli.CliRun;
@@ -21,6 +22,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -51,6 +53,20 @@ class TailCommandTest extends OnFakeApi {
                 .lines()
                 .map(line -> Integer.valueOf(line.substring(0, line.indexOf(' '))))
                 .toList();
+    }
+
+    @Test
+    void shouldTailFromTheEndByDefault() throws IOException {
+        try (TestNode node = nodeWithTwoTables()) {
+            CompletableFuture<CliRun> run =
+                    CompletableFuture.supplyAsync(() -> tail(node, "--limit 1"), Thread::startVirtualThread);
+            // The command has learned where the stream ends, and waits there.
+            await().until(() -> run.isDone() || (!node.answered.isEmpty() && node.pending.get() == 1));
+
+            node.log.append(2);
+
+            assertThat(offsets(run.join())).containsExactly(5);
+        }
     }
 
     @Test

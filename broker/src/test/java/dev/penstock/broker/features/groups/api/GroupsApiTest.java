@@ -319,9 +319,17 @@ class GroupsApiTest extends OnTestNode {
         assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"lsn\":\"0/16B3748\"},\"dry_run\":true}")
                         .status())
                 .isEqualTo(200);
+        assertThat(post("/v1/groups/orders/seek", "{}").status()).isEqualTo(400);
+        // Neither a dry run nor a refusal has moved the group.
+        assertThat(ServedGroups.offsets(node.groups.receive("orders", 1))).containsExactly(5L);
+
+        assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"offset\":\"7\"}}").status())
+                .isEqualTo(200);
+        assertThat(ServedGroups.offsets(node.groups.receive("orders", 9))).containsExactly(7L, 8L);
+
         assertThat(post("/v1/groups/orders/seek", "{\"to\":\"earliest\"}").status())
                 .isEqualTo(200);
-        assertThat(post("/v1/groups/orders/seek", "{}").status()).isEqualTo(400);
+        assertThat(ServedGroups.offsets(node.groups.receive("orders", 2))).containsExactly(0L, 1L);
     }
 
     @ParameterizedTest
