@@ -1,10 +1,14 @@
 package dev.penstock.testkit;
 
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.client.Alert;
 import dev.penstock.client.PenstockClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -179,17 +183,47 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
         try (postgres) {
             if (isShared) {
                 deleteAll();
+                awaitNothingLeft();
             } else {
                 nodes.close();
             }
         }
     }
 
+    /** An alert outlasts its cause by a few seconds, and reaches the followers after the leader. */
+    private void awaitNothingLeft() {
+        await("a shared cluster without what this class has left in it")
+                .pollDelay(Duration.ZERO)
+                .until(this::leftovers, List::isEmpty);
+    }
+
+    private List<String> leftovers() {
+        List<String> left = new ArrayList<>();
+        client().resources().export().properties().stream()
+                .filter(section -> !section.getValue().isEmpty())
+                .forEach(section -> left.add(section.toString()));
+        for (int node = 0; node < urls().size(); node++) {
+            client(node).alerts().list().stream()
+                    .filter(InProcessCluster::isLeftover)
+                    .forEach(alert -> left.add(alert.code() + ": " + alert.summary()));
+        }
+        return left;
+    }
+
+    /**
+     * Nearly every loan ends with an alert of the severity info, and the export has its cause. An alert about a node comes from the
+     * machine, such as a full disk, or ends by itself, such as one about denied requests.
+     */
+    private static boolean isLeftover(Alert alert) {
+        return alert.needsAction() && !alert.subjectKind().equals("node");
+    }
+
     private void deleteAll() {
         nodes.startStopped();
         PenstockClient client = client();
         client.sources().list().forEach(source -> deleteSource(source.name()));
-        client.fills().list().forEach(fill -> deleteSource(fill.stream()));
+        // These were filled from an archive, or have outlived their source.
+        client.streams().forEach(stream -> deleteSource(stream.name()));
         client.keys().stream()
                 .filter(key -> !List.of("ADMIN", "STRANGER").contains(key.id()))
                 .forEach(key -> client.revokeKey(key.id(), false));

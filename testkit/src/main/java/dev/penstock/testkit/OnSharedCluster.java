@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Lends the class three nodes that run in this JVM, with a new Postgres as their only source. A constructor or a method gets them
  * through a parameter of the type {@link TestCluster} or {@link InProcessCluster}. The class has the nodes for itself, and what it has
- * created is deleted before they are lent again.
+ * created is deleted before they are lent again. If a resource or an alert remains after that, the class fails and the nodes end.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -46,7 +46,12 @@ final class SharedCluster implements ParameterResolver {
     private record Loan(Lender lender, InProcessNodes nodes, InProcessCluster cluster) implements AutoCloseable {
         @Override
         public void close() throws IOException {
-            cluster.close();
+            try {
+                cluster.close();
+            } catch (IOException | RuntimeException e) {
+                nodes.close();
+                throw e;
+            }
             lender.idle.add(nodes);
         }
     }
