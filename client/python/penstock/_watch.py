@@ -25,11 +25,20 @@ DOUBLED_SECONDS = 10
 class Watch:
     """Has the connections to one node, and probes it while requests wait for it. Thread-safe."""
 
-    def __init__(self, url: str, tls: ssl.SSLContext | None, on_silence: Callable[[], object]) -> None:
+    def __init__(
+        self,
+        url: str,
+        tls: ssl.SSLContext | None,
+        on_silence: Callable[[], object],
+        now: Callable[[], float] = monotonic,
+        pause: Callable[[float], object] = sleep,
+    ) -> None:
         self.pool = Pool(url, tls, self._heard)
         self.alarm: Future[None] = Future()
         """It is completed and replaced when the node has missed two probes in a row."""
         self._on_silence = on_silence
+        self._now = now
+        self._pause = pause
         self._prober = Single("probe")
         self._lock = threading.Lock()
         self._heard_at = -math.inf
@@ -39,7 +48,7 @@ class Watch:
 
     def waits(self, since: float) -> None:
         """A request calls this again and again while it waits."""
-        if monotonic() - max(since, self._heard_at) >= QUIET_SECONDS:
+        if self._now() - max(since, self._heard_at) >= QUIET_SECONDS:
             self._prober.start(self._check)
 
     def responded(self, seconds: float, is_probe: bool = False) -> None:
@@ -48,17 +57,17 @@ class Watch:
                 self._round_trip = seconds
             elif is_probe:  # Other requests can be slow because of what they ask for.
                 self._round_trip += (seconds - self._round_trip) / 4
-            if monotonic() - self._alarmed_at > DOUBLED_SECONDS:
+            if self._now() - self._alarmed_at > DOUBLED_SECONDS:
                 self._least_allowance = MIN_ALLOWANCE_SECONDS
 
     def _heard(self) -> None:
-        self._heard_at = monotonic()
+        self._heard_at = self._now()
 
     def _allowance(self) -> float:
         return min(MAX_ALLOWANCE_SECONDS, max(self._least_allowance, ROUND_TRIPS * (self._round_trip or 0)))
 
     def _check(self) -> None:
-        begun_at = monotonic()
+        begun_at = self._now()
 
         def is_settled() -> bool:
             return self._heard_at >= begun_at or self.pool.is_closed
@@ -68,14 +77,14 @@ class Watch:
             return
         # The second probe gets a new connection, and some time if the first one has failed at once.
         self.pool.clear()
-        sleep(max(0, begun_at + MIN_ALLOWANCE_SECONDS - monotonic()))
+        self._pause(max(0, begun_at + MIN_ALLOWANCE_SECONDS - self._now()))
         self._probe()
         if is_settled():
             return
         with self._lock:
             self._least_allowance = 2 * self._allowance()
             self._round_trip = None
-            self._alarmed_at = monotonic()
+            self._alarmed_at = self._now()
         self.pool.clear()
         self._on_silence()
         alarm, self.alarm = self.alarm, Future()

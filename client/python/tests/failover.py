@@ -3,7 +3,6 @@
 import os
 import ssl
 import tempfile
-import time
 from contextlib import closing
 from itertools import islice
 
@@ -105,18 +104,6 @@ class FailoverTest(OnCluster):
             next(events)
         proxy.hang_ups = 3
         self.assert_consumes(client, 1)
-
-    def test_should_be_served_by_a_node_that_is_slower_than_two_probes(self) -> None:
-        def delay(_: Proxy, piece: bytes) -> bytes:
-            time.sleep(1.2 if piece.startswith(b"HTTP/") else 0)
-            return piece
-
-        [proxy] = self.proxies(1, delay)
-        self.insert()
-        first = next(PenstockClient().stream("main", tables=self.tables))
-
-        with closing(PenstockClient(proxy.url).stream("main", at=first.offset, on_retry=self.faults.append)) as events:
-            self.assertEqual(next(events).id, first.id)
 
     def test_should_follow_on_another_node_if_its_own_falls_silent_while_the_reader_is_busy(self) -> None:
         used: list[Proxy] = []

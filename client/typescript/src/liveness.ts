@@ -21,9 +21,19 @@ const LATE_MILLIS = 100;
 /** Each alarm doubles the allowance, so that a slow node is served in the end. That lasts for this time. */
 const FORGOTTEN_MILLIS = 10_000;
 
+/** The clock and the network of the probes. */
+export interface World {
+    now(): number;
+    wait(millis: number): Promise<void>;
+    fetch(url: string, init: RequestInit): Promise<Response>;
+}
+
+const REAL_WORLD: World = {now: () => performance.now(), wait: inBackground, fetch: (url, init) => fetch(url, init)};
+
 /** Tells a node that has fallen silent from one that has nothing to say, by probing it while something waits for it. */
 export class Liveness implements Witness {
     readonly #url: string;
+    readonly #world: World;
     readonly #waiting = new Set<() => void>();
     #mostWaiting = 0;
     #isWatching = false;
@@ -36,8 +46,9 @@ export class Liveness implements Witness {
     #growth = 1;
     #alarmAt = 0;
 
-    constructor(node: string) {
+    constructor(node: string, world = REAL_WORLD) {
         this.#url = `${node}/health/live`;
+        this.#world = world;
     }
 
     /** Whether nothing has come since the last alarm. */
@@ -46,7 +57,7 @@ export class Liveness implements Witness {
     }
 
     heard(): void {
-        const now = performance.now();
+        const now = this.#world.now();
         this.#probeAt = now + QUIET_MILLIS;
         this.#misses = 0;
         this.#isSilent = false;
@@ -55,7 +66,7 @@ export class Liveness implements Witness {
 
     watch(abandon: () => void): () => void {
         if (this.#waiting.size === 0) {
-            this.#probeAt = performance.now() + QUIET_MILLIS;
+            this.#probeAt = this.#world.now() + QUIET_MILLIS;
             this.#misses = 0;
         }
         this.#waiting.add(abandon);
@@ -82,8 +93,8 @@ export class Liveness implements Witness {
     async #watch(): Promise<void> {
         this.#isWatching = true;
         while (this.#waiting.size > 0) {
-            const millis = this.#probeAt - performance.now();
-            await (millis > 0 ? inBackground(millis) : this.#check());
+            const millis = this.#probeAt - this.#world.now();
+            await (millis > 0 ? this.#world.wait(millis) : this.#check());
         }
         this.#isWatching = false;
         this.#endProbe();
@@ -93,10 +104,10 @@ export class Liveness implements Witness {
     async #check(): Promise<void> {
         const probeAt = this.#probeAt;
         const allowance = this.#allowance;
-        const end = performance.now() + allowance;
+        const end = this.#world.now() + allowance;
         void this.#probeOnce();
-        await inBackground(allowance);
-        const isMissed = this.#probeAt === probeAt && performance.now() - end < LATE_MILLIS;
+        await this.#world.wait(allowance);
+        const isMissed = this.#probeAt === probeAt && this.#world.now() - end < LATE_MILLIS;
         if (isMissed && this.#waiting.size > 0 && ++this.#misses === MISSES) {
             this.#alarm();
         }
@@ -108,7 +119,7 @@ export class Liveness implements Witness {
         this.#isSilent = true;
         this.#misses = 0;
         this.#growth *= 2;
-        this.#alarmAt = performance.now();
+        this.#alarmAt = this.#world.now();
         // Only an aborted request makes `fetch` close a connection. Behind a balancer, a repetition would hang on an idle one.
         for (; this.#mostWaiting > abandoned.length; this.#mostWaiting--) {
             void this.#ask(new Watchdog(undefined), this.#allowance);
@@ -133,10 +144,10 @@ export class Liveness implements Witness {
 
     /** Any response will do. The request has no key, so a browser needs no preflight request. */
     async #ask(watchdog: Watchdog, millis: number): Promise<void> {
-        const begin = performance.now();
+        const begin = this.#world.now();
         try {
-            const response = await watchdog.within(millis, fetch(this.#url, {cache: 'no-store', redirect: 'manual', signal: watchdog.signal}));
-            this.#answered(performance.now() - begin);
+            const response = await watchdog.within(millis, this.#world.fetch(this.#url, {cache: 'no-store', redirect: 'manual', signal: watchdog.signal}));
+            this.#answered(this.#world.now() - begin);
             // The connection is kept only if the body is read.
             await watchdog.within(millis, response.arrayBuffer());
         } catch {
@@ -153,6 +164,6 @@ export class Liveness implements Witness {
     #answered(millis: number): void {
         this.#roundTrip = Math.min(millis, 0.8 * (this.#roundTrip ?? millis) + 0.2 * millis);
         this.heard();
-        this.#probeAt = performance.now() + PROBE_EVERY_MILLIS;
+        this.#probeAt = this.#world.now() + PROBE_EVERY_MILLIS;
     }
 }

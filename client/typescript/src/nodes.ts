@@ -1,4 +1,4 @@
-import {Liveness} from './liveness.js';
+import {Liveness, type World} from './liveness.js';
 
 /** For URLs without the leader, such as those of load balancers. */
 const ASK_EVERY_MILLIS = 10_000;
@@ -22,7 +22,7 @@ export class Nodes {
      * @param urls one or more, as a list or with commas between
      * @param random from 0 to 1: where to begin, so that clients spread over the nodes
      */
-    constructor(urls: string | readonly string[], random: number) {
+    constructor(urls: string | readonly string[], random: number, private readonly world?: World) {
         const list = typeof urls === 'string' ? urls.split(',') : urls;
         this.#urls = [...new Set(list.map(parsed))];
         if (this.#urls.length === 0) {
@@ -32,7 +32,7 @@ export class Nodes {
     }
 
     liveness(url: string): Liveness {
-        const liveness = this.#liveness.get(url) ?? new Liveness(url);
+        const liveness = this.#liveness.get(url) ?? new Liveness(url, this.world);
         this.#liveness.set(url, liveness);
         return liveness;
     }

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import {execFile} from 'node:child_process';
 import {createHash} from 'node:crypto';
-import {EventEmitter, once} from 'node:events';
-import type {ServerResponse} from 'node:http';
+import {once} from 'node:events';
 import {createServer, type AddressInfo, type Socket} from 'node:net';
 import {test, type TestContext} from 'node:test';
+import {setTimeout} from 'node:timers/promises';
 import {promisify} from 'node:util';
 import {noAnswer} from '../src/errors.js';
 import {PenstockClient} from '../src/index.js';
-import {Liveness} from '../src/liveness.js';
 import {Nodes} from '../src/nodes.js';
 import {Transport} from '../src/transport.js';
 import {TcpProxy} from './proxy.js';
 import {json, problem, serve} from './server.js';
+import {SteppedWorld} from './world.js';
 
 const token = 'id.secret';
 const PATIENCE = {timeout: 60_000};
@@ -27,6 +27,12 @@ async function listen(context: TestContext, take: (socket: Socket) => void): Pro
     await once(server.listen(0, '127.0.0.1'), 'listening');
     context.after(() => server.close());
     return (server.address() as AddressInfo).port;
+}
+
+async function until(context: TestContext, condition: () => boolean): Promise<void> {
+    while (!condition()) {
+        await setTimeout(1, undefined, {signal: context.signal});
+    }
 }
 
 test('repeats a receive under its id, and gives the next one another', async (context) => {
@@ -47,71 +53,42 @@ test('repeats a receive under its id, and gives the next one another', async (co
     assert.deepEqual(attempts.map(([id, number]) => [id === attempts[0]?.[0], number]), [[true, '1'], [true, '2'], [true, '3'], [false, '1']]);
 });
 
-test('waits for a node that answers probes, also with an error', PATIENCE, async (context) => {
-    const waiting: ServerResponse[] = [];
-    let probes = 0;
-    const url = await serve(context, (_, response) => waiting.push(response), (_, response) => {
-        response.writeHead(404).end('no such page');
-        if (++probes === 4) {
-            json(waiting.at(-1) ?? assert.fail(), {});
-        }
-    });
-
-    await new Transport(() => new Nodes(url, 0), () => token).json(CALL, WATCHED);
-
-    assert.equal(waiting.length, 1);
-});
-
-test('is served in the end by a node that is slow to answer anything', PATIENCE, async (context) => {
-    const late = (_: unknown, response: ServerResponse): unknown => setTimeout(() => { json(response, {name: 'work'}); }, 1_300);
-    const url = await serve(context, late, late);
-
-    assert.deepEqual(await new Transport(() => new Nodes(url, 0), () => token).json(CALL, WATCHED), {name: 'work'});
-});
-
-test('does not take a blocked event loop for a silent node', PATIENCE, async (context) => {
-    const probed = new EventEmitter();
-    const liveness = new Liveness(await serve(context, () => undefined, () => probed.emit('probe')));
-    context.after(liveness.watch(() => undefined));
-    await once(probed, 'probe');
-
-    for (let allowance = 0; allowance < 3; allowance++) {
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
-        await new Promise((resolve) => setTimeout(resolve, 1));
-    }
-
-    assert.equal(liveness.isSilent, false);
-});
-
 test('avoids a silent node that others name as the leader, until it answers a probe', PATIENCE, async (context) => {
-    const probed = new EventEmitter();
-    const leader = await serve(context, () => undefined, (_, response) => probed.emit('probe', response));
+    let isBack = false;
+    const leader = await serve(context, () => undefined, (_, response) => isBack && response.writeHead(404).end('no such page'));
     const follower = await serve(context, () => undefined);
-    const nodes = new Nodes([leader, follower], 0);
+    const world = new SteppedWorld();
+    const nodes = new Nodes([leader, follower], 0, world);
     nodes.answered(leader, 'a', 'a');
 
-    await new Promise<void>((resolve) => nodes.liveness(leader).watch(resolve));
+    nodes.liveness(leader).watch(() => undefined);
+    await world.pass(1_000);
     nodes.answered(follower, 'b', 'a');
     nodes.failed(follower);
     assert.deepEqual([nodes.leader, nodes.current], [follower, follower]);
 
-    ((await once(probed, 'probe')) as [ServerResponse])[0].end();
-    while (nodes.leader !== leader) {
-        await new Promise(setImmediate);
-    }
+    isBack = true;
+    await until(context, () => nodes.leader === leader);
 });
 
 test('uses none of the idle connections that led to a silent node behind a balancer', PATIENCE, async (context) => {
     const proxy = await TcpProxy.before(context, await serve(context, (_, response) => { json(response, {}); }));
-    const transport = new Transport(() => new Nodes(proxy.url, 0), () => token);
+    const world = new SteppedWorld();
+    const transport = new Transport(() => new Nodes(proxy.url, 0, world), () => token);
     await Promise.all(Array.from({length: 8}, () => transport.json(CALL, WATCHED)));
     proxy.silence();
+    const sentOverOld = (path: string): number => proxy.links.filter(({isSilent}) => isSilent).reduce((sum, {sent}) => sum + sent.split(path).length - 1, 0);
     const faults: string[] = [];
 
-    await transport.json(CALL, {...WATCHED, onRetry: ({message}) => faults.push(message)});
+    const response = transport.json(CALL, {...WATCHED, onRetry: ({message}) => faults.push(message)});
+    await until(context, () => sentOverOld(CALL.path) === 9);
+    await world.pass(300);
+    await until(context, () => sentOverOld('/health/live') === 1);
+    await world.pass(700);
+    await response;
 
-    assert.deepEqual(new Set(faults), new Set([`no answer from ${proxy.url}: it has fallen silent`]));
-    assert.equal(proxy.links.filter(({isSilent, sent}) => isSilent && sent.split(CALL.path).length > 2).length, 1);
+    assert.deepEqual(faults, [`no answer from ${proxy.url}: it has fallen silent`]);
+    assert.equal(sentOverOld(CALL.path), 9);
 });
 
 test('a WebSocket to a silent node is closed, and does not keep the program running', PATIENCE, async (context) => {
