@@ -220,9 +220,11 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
 
     private void deleteAll() {
         nodes.startStopped();
+        // Until then a node can list the sources and streams of an earlier time.
+        awaitReady();
         PenstockClient client = client();
         client.sources().list().forEach(source -> deleteSource(source.name()));
-        // These were filled from an archive, or have outlived their source.
+        // The other streams have no source, such as those that were filled from an archive.
         client.streams().forEach(stream -> deleteSource(stream.name()));
         client.keys().stream()
                 .filter(key -> !List.of("ADMIN", "STRANGER").contains(key.id()))

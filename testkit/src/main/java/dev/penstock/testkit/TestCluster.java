@@ -251,7 +251,7 @@ public abstract class TestCluster {
                 .filter(timer -> timer.stream().equals(name))
                 .forEach(timer -> client.timers().delete(timer.name()));
         if (client.sources().list().stream().anyMatch(source -> source.name().equals(name))) {
-            client.sources().remove(name, false);
+            removeSource(name);
         }
         // The request is refused while the groups are still being deleted.
         await("the deletion of the stream " + name)
@@ -264,5 +264,16 @@ public abstract class TestCluster {
                     client.deleteStream(name);
                     return false;
                 });
+    }
+
+    /** A source that was removed stays in the list for as long as its stream exists. */
+    private void removeSource(String name) {
+        try {
+            client().sources().remove(name, false);
+        } catch (PenstockException e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+        }
     }
 }

@@ -441,9 +441,7 @@ public class ClientCommandsTest extends OnFakeApi {
                         "GET /v1/streams/main/events?limit=1&offset=0000000000000001&wait=20s",
                         "{\"events\":[" + EVENT + "],\"next\":\"0000000000000002\"}");
 
-        assertThat(run("tail", "main", "--at", "earliest", "--limit", "2")
-                        .out()
-                        .lines())
+        assertThat(run("tail", "main", "--at", "earliest", "--limit", "2").out().lines())
                 .hasSize(2)
                 .allMatch(line -> line.contains("public.orders"));
         assertThat(run("tail", "main", "--at", "soon").exitCode()).isEqualTo(2);
