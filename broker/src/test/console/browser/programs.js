@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {execFile, spawn} from 'node:child_process';
 import {once} from 'node:events';
-import {appendFileSync, existsSync, mkdtempSync, readFileSync} from 'node:fs';
+import {appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs';
 import {createServer} from 'node:http';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
@@ -15,6 +15,8 @@ export const PATIENCE_MILLIS = 180_000;
 
 const LAUNCHER = fileURLToPath(new URL('../../../../../penstock', import.meta.url));
 
+export const DIRECTORY = mkdtempSync(join(tmpdir(), 'penstock-console-'));
+
 /** These JVMs end before the optimizing compiler, a concurrent collector or the verification of their classes would be of use. */
 export const CHEAP_JVM = ['-XX:TieredStopAtLevel=1', '-XX:ReservedCodeCacheSize=240m', '-XX:+UseSerialGC', '-XX:-UsePerfData',
     '-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
@@ -25,10 +27,11 @@ export const CHEAP_JVM = ['-XX:TieredStopAtLevel=1', '-XX:ReservedCodeCacheSize=
  */
 const ENVIRONMENT = {...process.env, PENSTOCK_NO_BUILD: '1', PENSTOCK_NO_RECORDING: '1', PENSTOCK_JAVA_OPTS: CHEAP_JVM.join(' '),
     PENSTOCK_TIMEOUTS__ELECTION_MIN: '6s', PENSTOCK_TIMEOUTS__ELECTION_MAX: '10s', PENSTOCK_TIMEOUTS__STEP_DOWN_WAIT: '10s',
-    PENSTOCK_TIMEOUTS__LEADER_WAIT: '60s'};
+    PENSTOCK_TIMEOUTS__LEADER_WAIT: '60s', XDG_STATE_HOME: join(DIRECTORY, 'state')};
 
-export const DIRECTORY = mkdtempSync(join(tmpdir(), 'penstock-console-'));
 export const PORT = await freePorts();
+const POSTGRES_PORT = PORT + 50;
+const PORT_OPTIONS = ['--http-port', `${PORT}`, '--pg-port', `${POSTGRES_PORT}`];
 const INFO_FILE = join(DIRECTORY, 'info.json');
 
 /** Asks until there is an answer. @template T @param {string} what @param {() => T | Promise<T>} look */
@@ -56,12 +59,12 @@ export function serve(context, answer) {
 }
 
 /**
- * A port with all the neighbours that the demo, two single nodes and an endpoint take. Some are bound minutes later, so they lie above
+ * A port with all the neighbours that the demo, a single node and an endpoint take. Some are bound minutes later, so they lie above
  * those that FreePorts.java gives to the tests beside these, and below those of outgoing connections.
  */
 async function freePorts() {
     for (let first = 30_400; ; first += 200) {
-        const probes = [0, 1, 2, 10, 11, 20, 50, 100, 101, 102, 110, 111].map((step) => ({server: createServer(), port: first + step}));
+        const probes = [0, 1, 2, 10, 20, 50, 100, 101, 102, 110].map((step) => ({server: createServer(), port: first + step}));
         const results = await Promise.allSettled(probes.map(({server, port}) => listen(server, port)));
         await Promise.all(probes.map(({server}) => new Promise((closed) => server.close(closed))));
         if (results.every(({status}) => status === 'fulfilled')) {
@@ -93,6 +96,24 @@ export function start(words, {program = LAUNCHER, cwd, env = ENVIRONMENT} = {}) 
     };
 }
 
+/** @type {ReturnType<typeof start>[]} the programs that run until the suite ends */
+const servers = [];
+
+/** @param {...string} words */
+function startServer(...words) {
+    const server = start(words);
+    servers.push(server);
+    return server;
+}
+
+/** Ends Postgres and the nodes, and deletes their files. */
+export async function stopAll() {
+    for (const server of servers.splice(0).reverse()) {
+        await server.stop();
+    }
+    rmSync(DIRECTORY, {recursive: true, force: true});
+}
+
 /** @type {ReturnType<typeof start> | undefined} */
 let demo;
 
@@ -101,12 +122,9 @@ export const demoInfo = () => JSON.parse(readFileSync(INFO_FILE, 'utf8'));
 
 /** Postgres and three nodes, which are started again when they end. */
 export function startDemo() {
-    demo = start(['demo', '--no-load', '--http-port', `${PORT}`, '--pg-port', `${PORT + 50}`,
-        '--data-dir', join(DIRECTORY, 'demo'), '--info-file', INFO_FILE]);
+    demo = startServer('demo', '--no-load', ...PORT_OPTIONS, '--data-dir', join(DIRECTORY, 'demo'), '--info-file', INFO_FILE);
     return demo.until('the demo', () => existsSync(INFO_FILE)).then(demoInfo);
 }
-
-export const stopDemo = () => demo?.stop();
 
 /**
  * Kills a node of the demo, and returns when it is ready again. The demo's own process is suspended during the observation, because
@@ -126,16 +144,21 @@ export async function whileKilled(id, observe) {
     await until(`the restart of ${id}`, () => pid() !== killed);
 }
 
-/** One node without a source, as the README starts it. @param {number} port */
-export async function startNode(port, settings = '') {
-    const directory = join(DIRECTORY, `${port}`);
-    await promisify(execFile)(LAUNCHER, ['init', '--nodes', `localhost:${port}`, '--dir', directory], {env: ENVIRONMENT});
+/**
+ * One node without a source, as the README starts it. `penstock dev` only provides a Postgres, and costs less than the demo.
+ * @param {string} settings @returns {Promise<Target>}
+ */
+export async function startNode(settings) {
+    const dev = startServer('dev', ...PORT_OPTIONS, '--data-dir', join(DIRECTORY, 'dev'));
+    const directory = join(DIRECTORY, 'node');
+    await promisify(execFile)(LAUNCHER, ['init', '--nodes', `localhost:${PORT + 10}`, '--dir', directory], {env: ENVIRONMENT});
     const config = join(directory, 'localhost', 'penstock.yaml');
     appendFileSync(config, `\n${settings}`);
-    const node = start(['start', '--config', config]);
+    const node = startServer('start', '--config', config);
     const token = /PENSTOCK_TOKEN='?([^'\s]*)/.exec(readFileSync(join(directory, 'client.env'), 'utf8'))?.[1] ?? '';
-    const link = () => node.until('the link to the console', (output) => /http:\S+\/console\//.exec(output)?.[0]);
-    return {stop: node.stop, target: async () => ({console_url: await link(), token, postgres: demoInfo().postgres})};
+    const link = await node.until('the link to the console', (output) => /http:\S+\/console\//.exec(output)?.[0]);
+    await dev.until('Postgres', (output) => output.includes('is ready'));
+    return {console_url: link, token, postgres: `postgresql://postgres@127.0.0.1:${POSTGRES_PORT}/shop`};
 }
 
 /**

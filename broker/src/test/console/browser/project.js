@@ -11,7 +11,7 @@ const TSC = join(ROOT, 'broker/node_modules/.bin/tsc');
 const PYTHON_CLIENT = join(ROOT, 'client/python');
 const JARS = join(ROOT, 'broker/target/lib/*');
 
-/** Where each package is installed. ConsoleIT installs those of cluster-tests. */
+/** Where each package is installed. ConsoleSuite installs those of cluster-tests. */
 const PACKAGES = {
     '@types': 'broker', '@prisma': 'cluster-tests/target/pulse', '@aws-sdk': 'cluster-tests/target/javascript',
     'standardwebhooks': 'cluster-tests/target/javascript',

@@ -144,6 +144,15 @@ export async function assertAccessible(tab) {
     }
 }
 
+/** The node carries out the next change at this path, but its answer is lost. @param {Tab} tab @param {string} path */
+export const loseAnswer = (tab, path) => tab.route(`**/v1/${path}`, async (route) => {
+    if (route.request().method() === 'GET' || route.request().postData()?.includes('dry_run')) {
+        return route.continue();
+    }
+    await route.fetch();
+    return route.abort();
+});
+
 /** @param {Tab} tab @param {string} url of the database @param {string} name of the source */
 export async function connectTo(tab, url, name) {
     await press(tab, 'Connect a database');

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -17,8 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A page with an {@code EventSource} for each node, in Chromium. */
+/** A page with an {@code EventSource} for each node, in Chromium. Its weight keeps it apart from the browsers of the console. */
 @Tag("browser")
+@Weight(Weight.Kind.PROCESSES)
 class BrowserClusterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int ROWS_AT_ONCE = 100;

@@ -12,10 +12,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A project for Node.js that is copied below {@code target} and installed there. Thread-safe. */
+/** A project for Node.js, which is usually copied below {@code target} and installed there. Thread-safe. */
 public final class NpmProject {
     /** Unmodified clients for SQS, and the public library for webhooks. */
-    static final NpmProject SQS_CLIENTS = new NpmProject(Path.of("src/test/javascript"), Path.of("target/javascript"));
+    public static final NpmProject SQS_CLIENTS =
+            new NpmProject(Path.of("src/test/javascript"), Path.of("target/javascript"));
 
     public static final NpmProject TYPESCRIPT_CLIENT =
             new NpmProject(Path.of("../client/typescript"), Path.of("target/typescript"), "npm", "run", "compile");
@@ -33,11 +34,14 @@ public final class NpmProject {
             "node_modules/.bin/prisma",
             "generate");
 
-    static final NpmProject PULSE_CLIENT =
+    public static final NpmProject PULSE_CLIENT =
             new NpmProject(Path.of("src/test/pulse"), Path.of("target/pulse"), "npm", "run", "generate");
 
     static final NpmProject GENERATED_CLIENTS =
             new NpmProject(Path.of("src/test/generated"), Path.of("target/generated-clients"));
+
+    /** Its tests read the sources and the jars of the broker, so it is installed where it is. */
+    public static final NpmProject CONSOLE = new NpmProject(Path.of("../broker"), Path.of("../broker"));
 
     private static final Set<String> NOT_SOURCES = Set.of("node_modules", "build", "dist");
     private static final String LOCK = "package-lock.json";
@@ -90,10 +94,15 @@ public final class NpmProject {
             return;
         }
         Path lock = directory.resolve(LOCK);
-        boolean current = Files.isRegularFile(directory.resolve("node_modules/.package-lock.json"))
+        boolean isCopy = !directory.equals(sources);
+        // Only the lock file of a copy tells what an earlier run has installed.
+        boolean current = isCopy
+                && Files.isRegularFile(directory.resolve("node_modules/.package-lock.json"))
                 && Files.exists(lock)
                 && Files.mismatch(lock, sources.resolve(LOCK)) < 0;
-        copySources();
+        if (isCopy) {
+            copySources();
+        }
         if (!current) {
             run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
         }
@@ -139,7 +148,7 @@ public final class NpmProject {
     }
 
     /** Runs a command in the project. Throws with its output if it fails. */
-    void run(String... command) throws IOException, InterruptedException {
+    public void run(String... command) throws IOException, InterruptedException {
         runIn(directory, command);
     }
 

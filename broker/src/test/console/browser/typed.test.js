@@ -1,6 +1,7 @@
 // What people type and paste gives the same result on every page, or a message.
 import assert from 'node:assert/strict';
 import {sql, until} from './programs.js';
+import {onANode} from './suite.js';
 import {assertAccessible, connectTo, press, sees, tick, type, visit} from './tab.js';
 
 /** @param {Target} node */
@@ -41,8 +42,7 @@ async function assertKeyIsWhole(tab) {
     assert.ok(await tab.getByRole('table').evaluate((table) => table.scrollWidth <= (table.parentElement?.clientWidth ?? 0)), 'it fits');
 }
 
-/** @type {Suite} */
-export const typed = {
+onANode('the console with what people type', {
     async 'should keep the entries of the walk through Back and a reload, and capture tables with dots and quotes'(tab, node) {
         await createDatabase(node);
         await visit(tab, '#/sources');
@@ -165,4 +165,4 @@ export const typed = {
         await sees(tab, `${printed} (Europe/Berlin).`);
         await assertAccessible(tab);
     },
-};
+});

@@ -1,6 +1,7 @@
 // From ticked tables to a definition that is built, changed and deleted.
 import assert from 'node:assert/strict';
 import {api, sql} from './programs.js';
+import {onTheDemo} from './suite.js';
 import {assertAccessible, press, pressAndConfirm, sees, tick, type, unfold} from './tab.js';
 
 /** @param {Tab} tab @param {Target} demo */
@@ -30,8 +31,7 @@ async function define(tab, demo) {
     await assertAccessible(tab);
 }
 
-/** @type {Suite} */
-export const documents = {
+onTheDemo('the console with documents', {
     async 'should show a real document of the ticked tables, build it, change it and delete it'(tab, demo) {
         await define(tab, demo);
 
@@ -87,4 +87,4 @@ export const documents = {
         await sees(tab, 'There are no timers');
         await assertAccessible(tab);
     },
-};
+});

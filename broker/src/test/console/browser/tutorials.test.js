@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {json} from 'node:stream/consumers';
 import {api, PORT, serve, sql, until} from './programs.js';
 import {Project} from './project.js';
+import {onANode} from './suite.js';
 import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, type, unfold, visit} from './tab.js';
 
 /** @typedef {{tab: Tab, node: Target, url: string, context: import('node:test').TestContext}} Walk */
@@ -10,7 +11,7 @@ import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, ty
 const VISIT = 'insert into visits default values';
 const WRITE_PAUSE_SECONDS = 0.2;
 
-/** Removes what earlier tests have left, which costs far less than the start of another node. @param {Target} node */
+/** Removes what the scene before has left, which costs far less than the start of another node. @param {Target} node */
 async function empty(node) {
     for (const kind of ['groups', 'sources', 'streams']) {
         for (const {name} of (await api(node, 'GET', kind))[kind]) {
@@ -218,8 +219,7 @@ async function streamWithPulse({tab, url, node, context}) {
     await assertAccessible(tab);
 }
 
-/** @type {Suite} */
-export const tutorials = {
+onANode('the console with the tutorials of others', {
     'should follow the tutorial of Sequin': follow('neondb', connectWithAnOlderSlot, pull, push, runTheEndpoint, changeThePassword),
     'should follow the tutorial of Prisma Pulse': follow('prisma', streamWithPulse),
-};
+});

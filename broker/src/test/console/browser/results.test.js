@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import {join} from 'node:path';
 import {api, DIRECTORY, serve, sql, until} from './programs.js';
+import {onANode} from './suite.js';
 import {assertAccessible, confirm, press, sees, tick, type, visit} from './tab.js';
 
 const STREAM = 'said';
@@ -35,8 +36,7 @@ const group = (node, name, settings) => database(node).then(() => api(node, 'POS
 /** @param {Target} node @param {string} name @returns {Promise<{receipt: string, event: {offset: string}}[]>} */
 const receive = async (node, name) => (await api(node, 'POST', `groups/${name}/receive`, {max: 10, wait: '30s'})).messages;
 
-/** @type {Suite} */
-export const results = {
+onANode('the console with results that differ from the request', {
     async 'should not take a discarded message for a success'(tab, node) {
         await group(node, 'tried');
         await change(node, 'insert into notes values (1)');
@@ -142,4 +142,4 @@ export const results = {
         assert.equal(await tab.getByText(/^Live$/).count(), 0);
         await assertAccessible(tab);
     },
-};
+});

@@ -1,6 +1,7 @@
-// A change of the leader, planned or not.
+// The cluster of the demo, and a change of its leader, planned or not.
 import assert from 'node:assert/strict';
 import {api, demoInfo, sql, until, whileKilled} from './programs.js';
+import {onTheDemo} from './suite.js';
 import {assertAccessible, confirm, press, sees, signIn} from './tab.js';
 
 /** @param {Tab} tab */
@@ -25,8 +26,17 @@ async function moveTo(tab, demo, role) {
     return node.id;
 }
 
-/** @type {Suite} */
-export const cluster = {
+onTheDemo('the console with a cluster that changes', {
+    async 'should get a link to a follower from the demo'(_tab, demo) {
+        const {leader} = await api(demo, 'GET', 'cluster');
+        assert.ok(demoInfo().nodes.some(({id, http}) => id !== leader && demo.console_url.startsWith(http)));
+    },
+
+    async 'should say how to schedule backups'(tab) {
+        await press(tab, 'Backups');
+        await sees(tab, 'No backups are scheduled');
+    },
+
     async 'should show a killed leader being replaced'(tab, demo) {
         const before = await until('a sample', async () => samples(await api(demo, 'GET', 'stats')).at(-3));
         const own = await moveTo(tab, demo, 'follower');
@@ -75,4 +85,4 @@ export const cluster = {
 
         await sees(changes(tab), `${own} answers this page again.`);
     },
-};
+});

@@ -1,26 +1,9 @@
 // What an operator does to a group.
 import assert from 'node:assert/strict';
+import {groupWithRows, receive} from './groups.js';
 import {api, sql, until} from './programs.js';
+import {onTheDemo} from './suite.js';
 import {assertAccessible, confirm, press, pressAndConfirm, sees, tick, type, visit} from './tab.js';
-
-/** A group that has three rows of its own. @param {Target} demo @param {string} name @param {object} [settings] */
-export async function groupWithRows(demo, name, settings) {
-    await api(demo, 'POST', 'groups', {name, filter: {where: `record.status == '${name}'`}, visibility_timeout: '1h',
-        accept: ['missing_old_values'], ...settings});
-    await sql(demo.postgres, `insert into orders (status, note) values ('${name}', 'one'), ('${name}', 'two'), ('${name}', 'three')`);
-}
-
-/** @param {Target} demo @param {string} name @param {number} count */
-export async function receive(demo, name, count) {
-    /** @type {{receipt: string, event: {record?: {note: string}, note?: string}}[]} */
-    const messages = [];
-    while (messages.length < count) {
-        const {messages: more} = await api(demo, 'POST', `groups/${name}/receive`, {max: 10, wait: '30s'});
-        assert.notEqual(more.length, 0, `${name} has only ${messages.length} messages`);
-        messages.push(...more);
-    }
-    return {receipts: messages.map(({receipt}) => receipt), notes: messages.map(({event}) => (event.record ?? event).note).sort()};
-}
 
 /**
  * Saves the settings of a group over a slow network, and leaves the dialog. Returns the request, which has not reached the node yet.
@@ -37,8 +20,7 @@ async function saveAndLeave(tab, timeout) {
     return until('the request', () => held);
 }
 
-/** @type {Suite} */
-export const consumers = {
+onTheDemo('the console with groups', {
     async 'should seek a group after a preview'(tab, demo) {
         await groupWithRows(demo, 'replayed');
         await api(demo, 'POST', 'groups/replayed/ack', {receipts: (await receive(demo, 'replayed', 3)).receipts});
@@ -169,4 +151,4 @@ export const consumers = {
         await sees(tab, 'stuck is deleted.');
         await assert.rejects(api(demo, 'GET', 'groups/stuck'), /UNKNOWN_GROUP/);
     },
-};
+});

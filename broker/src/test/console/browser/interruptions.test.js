@@ -1,11 +1,10 @@
 // The console keeps the work of a person, and says what is true, when a request, the node or the source is interrupted.
 import assert from 'node:assert/strict';
-import {loseAnswer} from './confirmed.js';
 import {api, sql, until} from './programs.js';
-import {confirm, press, pressAndConfirm, sees, type, visit} from './tab.js';
+import {onTheDemo} from './suite.js';
+import {confirm, loseAnswer, press, pressAndConfirm, sees, type, visit} from './tab.js';
 
-/** @type {Suite} */
-export const interruptions = {
+onTheDemo('the console with interruptions', {
     async 'should keep the error of a long form in sight, and explain a name that a lost answer has taken'(tab, demo) {
         await visit(tab, '#/new-destination?purpose=endpoint');
         await type(tab, 'Name', 'unheard');
@@ -77,4 +76,4 @@ export const interruptions = {
         await api(demo, 'DELETE', 'sources/annex?drop=true');
         await api(demo, 'DELETE', 'streams/annex');
     },
-};
+});

@@ -1,6 +1,7 @@
 // What is certain to fail is refused before it starts, and what was taken away can be brought back or removed.
 import assert from 'node:assert/strict';
 import {api, sql, until} from './programs.js';
+import {onTheDemo} from './suite.js';
 import {assertAccessible, confirm, press, sees, visit} from './tab.js';
 
 /** @param {Tab} tab @param {string} name of the button in the dialog */
@@ -74,8 +75,7 @@ async function deleteAll(tab, demo) {
     await assert.rejects(api(demo, 'GET', 'streams/branch'));
 }
 
-/** @type {Suite} */
-export const refusals = {
+onTheDemo('the console with actions that would fail', {
     async 'should refuse what would fail, copy partitions, include a column again, and delete a stream'(tab, demo) {
         await sql(demo.postgres, 'create database branch');
         const url = Object.assign(new URL(demo.postgres), {pathname: '/branch'}).href;
@@ -96,4 +96,4 @@ export const refusals = {
         await excludeAndInclude(tab);
         await deleteAll(tab, demo);
     },
-};
+});

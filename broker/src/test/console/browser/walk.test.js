@@ -6,6 +6,7 @@ import {text} from 'node:stream/consumers';
 import {promisify} from 'node:util';
 import {operate} from './operate.js';
 import {api, DIRECTORY, serve, sql, until} from './programs.js';
+import {onANode} from './suite.js';
 import {assertAccessible, confirm, generateKey, press, pressAndConfirm, sees, tick, type, unfold, visit} from './tab.js';
 
 /** @param {Target} node */
@@ -119,8 +120,7 @@ async function editCopy(tab, source) {
     await sees(tab, 'Accepted');
 }
 
-/** @type {Suite} */
-export const walk = {
+onANode('the console without a source', {
     async 'should lead from a connection string to an acknowledged event'(tab, node) {
         await sql(node.postgres, 'create role walker login password \'hunter2\'', 'create database walk owner walker');
         await sql(urlOf(node), 'create table invoices (id int primary key, amount int)',
@@ -256,4 +256,4 @@ export const walk = {
 
     'should limit the retention, edit groups, rotate a key, resync after a gap and accept a loss':
         (tab, node) => operate(tab, node, urlOf(node)),
-};
+});

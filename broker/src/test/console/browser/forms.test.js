@@ -1,13 +1,13 @@
 // A form saves all that was typed, or shows the field that keeps it from that.
 import assert from 'node:assert/strict';
 import {api, sql} from './programs.js';
+import {onTheDemo} from './suite.js';
 import {confirm, press, sees, type, unfold, visit} from './tab.js';
 
 /** Waits until the browser shows the error of a field. @param {Tab} tab @param {string} label */
 const isAskedFor = (tab, label) => tab.getByLabel(label, {exact: true}).and(tab.locator(':invalid:focus')).waitFor();
 
-/** @type {Suite} */
-export const forms = {
+onTheDemo('the console with forms', {
     async 'should unfold a field that is not valid'(tab) {
         await visit(tab, '#/new-consumer');
         await type(tab, 'Name', 'folded');
@@ -66,4 +66,4 @@ export const forms = {
         await sees(tab.getByRole('complementary'), '"peers"');
         assert.ok(await tab.getByRole('button', {name: 'Build the documents'}).isVisible());
     },
-};
+});

@@ -1,23 +1,13 @@
-// The page for backups, without a schedule and with a target that loses its backups.
+// The page for backups, with a target that loses its backups.
 import {renameSync} from 'node:fs';
 import {join} from 'node:path';
 import {DIRECTORY} from './programs.js';
+import {onANode} from './suite.js';
 import {assertAccessible, press, pressAndConfirm, sees} from './tab.js';
 
 const TARGET = join(DIRECTORY, 'backups');
 
-export const BACKUP_SETTINGS = `backup: {target: '${TARGET}', interval: 3s, keep: 3}\n`;
-
-/** @type {Suite} */
-export const noBackups = {
-    async 'should say how to schedule backups'(tab) {
-        await press(tab, 'Backups');
-        await sees(tab, 'No backups are scheduled');
-    },
-};
-
-/** @type {Suite} */
-export const backups = {
+onANode('the console with backups', {
     async 'should list the backups, miss them and start over'(tab) {
         await press(tab, 'Backups');
         await sees(tab, 'Up to date');
@@ -30,4 +20,4 @@ export const backups = {
         await pressAndConfirm(tab, 'Start over');
         await sees(tab, 'Up to date');
     },
-};
+}, `backup: {target: '${TARGET}', interval: 3s, keep: 3}\n`);

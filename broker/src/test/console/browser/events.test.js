@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {api, sql} from './programs.js';
+import {onTheDemo} from './suite.js';
 import {assertAccessible, press, sees, type, visit} from './tab.js';
 
-/** @type {Suite} */
-export const events = {
+onTheDemo('the console with events', {
     async 'should follow new events, page in both directions and filter'(tab, demo) {
         await visit(tab, '#/events?tables=public.order_items');
         await sees(tab, 'Live');
@@ -86,4 +86,4 @@ export const events = {
         const [download] = await Promise.all([tab.waitForEvent('download'), press(tab, 'Download')]);
         assert.equal(JSON.parse(readFileSync(await download.path(), 'utf8')).record.note.length, size);
     },
-};
+});

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import {request} from 'node:http';
 import {api, serve} from './programs.js';
+import {onTheDemo} from './suite.js';
 import {assertAccessible, open, press, sees, tick, type, visit} from './tab.js';
 
-/** @type {Suite} */
-export const access = {
+onTheDemo('the console with other keys', {
     async 'should keep the key out of the address and of cookies, and explain a wrong one'(tab, demo) {
         assert.doesNotMatch(tab.url(), /key=/);
         assert.deepEqual(await tab.context().cookies(), []);
@@ -68,4 +68,4 @@ export const access = {
         await sees(tab, 'Confirmed LSN');
         await assertAccessible(tab);
     },
-};
+});

@@ -1,8 +1,9 @@
 // An action does what its dialog has shown, whatever happens while the dialog is open or the request is in flight.
 import assert from 'node:assert/strict';
-import {groupWithRows, receive} from './consumers.js';
+import {groupWithRows, receive} from './groups.js';
 import {api, PATIENCE_MILLIS, sql, until} from './programs.js';
-import {assertAccessible, confirm, press, sees, signIn, tick, type, visit} from './tab.js';
+import {onTheDemo} from './suite.js';
+import {assertAccessible, confirm, loseAnswer, press, sees, signIn, tick, type, visit} from './tab.js';
 
 /** @param {Target} demo @param {string} name @param {number} count @param {number} total of its dead letters afterwards */
 async function fail(demo, name, count, total) {
@@ -13,21 +14,11 @@ async function fail(demo, name, count, total) {
 /** @param {Target} demo @param {string} name of the group */
 const addRow = (demo, name) => sql(demo.postgres, `insert into orders (status, note) values ('${name}', 'late')`);
 
-/** The node carries out the next change at this path, but its answer is lost. @param {Tab} tab @param {string} path */
-export const loseAnswer = (tab, path) => tab.route(`**/v1/${path}`, async (route) => {
-    if (route.request().method() === 'GET' || route.request().postData()?.includes('dry_run')) {
-        return route.continue();
-    }
-    await route.fetch();
-    return route.abort();
-});
-
 /** Presses Tab until the control has the focus. @param {Tab} tab @param {import('playwright-core').Locator} control */
 const tabTo = (tab, control) => until(`the focus on ${control}`,
     () => tab.keyboard.press('Tab').then(() => control.evaluate((element) => element === document.activeElement)), 0);
 
-/** @type {Suite} */
-export const confirmed = {
+onTheDemo('the console with changes beside a dialog', {
     async 'should spare the dead letters that die while the dialog is open'(tab, demo) {
         await groupWithRows(demo, 'bounded', {max_deliveries: 1});
         await fail(demo, 'bounded', 3, 3);
@@ -121,4 +112,4 @@ export const confirmed = {
         assert.equal(await tab.getByLabel('Overlap').inputValue(), '3h');
         await api(demo, 'DELETE', 'keys/unanswered');
     },
-};
+});

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {consumerSnippets} from '../../../main/resources/console/logic/snippets.js';
 import {api, sql, until} from './programs.js';
 import {Project} from './project.js';
+import {onTheDemo} from './suite.js';
 import {assertAccessible, generateKey, press, sees, snippet, tick, type, visit} from './tab.js';
 
 const LANGUAGES = ['curl', 'Python', 'JavaScript', 'TypeScript', 'Java'];
@@ -40,8 +41,7 @@ async function run(demo, {name, start, printed}) {
     await api(demo, 'DELETE', `groups/${name}`);
 }
 
-/** @type {Suite} */
-export const snippets = {
+onTheDemo('the console with programs to copy', {
     async 'should offer programs that compile, and get the messages of their group in its format'(tab, demo) {
         // Each program has a group of its own.
         const project = new Project();
@@ -88,4 +88,4 @@ export const snippets = {
         const {sqs_queue: name, queue} = await api(demo, 'GET', 'groups/jobs');
         assert.deepEqual([name, queue.delay, queue.message_retention], ['jobs.fifo', '9s', '172800s']);
     },
-};
+});

@@ -1,0 +1,6 @@
+package dev.penstock.cluster.console;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("browser")
+class ConsoleRefusalsIT extends ConsoleSuite {}
