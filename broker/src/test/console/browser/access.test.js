@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {request} from 'node:http';
 import {api, serve} from './programs.js';
 import {onTheDemo} from './suite.js';
-import {assertAccessible, open, press, sees, tick, type, visit} from './tab.js';
+import {assertAccessible, open, press, sees, tick, type, visit, wasTold} from './tab.js';
 
 onTheDemo('the console with other keys', {
     async 'should keep the key out of the address and of cookies, and explain a wrong one'(tab, demo) {
@@ -36,7 +36,7 @@ onTheDemo('the console with other keys', {
 
         await visit(tab, `#key=${token}&to=consumers/watched`);
         await tab.getByRole('button', {name: 'Delete', disabled: true}).press('Enter');
-        await sees(tab, 'This needs the scope admin. Your key viewer has only view.');
+        await wasTold(tab, 'This needs the scope admin. Your key viewer has only view.');
         await press(tab, 'Events');
         await sees(tab, 'Your key cannot see the contents of rows');
         await api(demo, 'DELETE', 'keys/viewer');

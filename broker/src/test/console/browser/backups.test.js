@@ -3,7 +3,7 @@ import {renameSync} from 'node:fs';
 import {join} from 'node:path';
 import {DIRECTORY} from './programs.js';
 import {onANode} from './suite.js';
-import {assertAccessible, press, pressAndConfirm, sees} from './tab.js';
+import {assertAccessible, press, pressAndConfirm, sees, wasTold} from './tab.js';
 
 const TARGET = join(DIRECTORY, 'backups');
 
@@ -18,6 +18,7 @@ onANode('the console with backups', {
 
         await sees(tab, 'Mount the same share on every node');
         await pressAndConfirm(tab, 'Start over');
+        await wasTold(tab, 'The backups start over.', 'good');
         await sees(tab, 'Up to date');
     },
 }, `backup: {target: '${TARGET}', interval: 3s, keep: 3}\n`);

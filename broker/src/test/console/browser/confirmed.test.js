@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {groupWithRows, receive} from './groups.js';
 import {api, PATIENCE_MILLIS, sql, until} from './programs.js';
 import {onTheDemo} from './suite.js';
-import {assertAccessible, confirm, loseAnswer, press, sees, signIn, tick, type, visit} from './tab.js';
+import {assertAccessible, confirm, loseAnswer, press, sees, signIn, tick, type, visit, wasTold} from './tab.js';
 
 /** @param {Target} demo @param {string} name @param {number} count @param {number} total of its dead letters afterwards */
 async function fail(demo, name, count, total) {
@@ -30,7 +30,7 @@ onTheDemo('the console with changes beside a dialog', {
             await addRow(demo, 'bounded');
             await fail(demo, 'bounded', 1, shown + 1);
             await confirm(tab, `${label} all`);
-            await sees(tab, done);
+            await wasTold(tab, done);
             assert.equal((await api(demo, 'GET', 'groups/bounded')).dead_letters, 1);
         }
         await api(demo, 'DELETE', 'groups/bounded');
@@ -68,7 +68,7 @@ onTheDemo('the console with changes beside a dialog', {
         await assertAccessible(tab);
         assert.equal((await api(demo, 'GET', 'groups/shared')).max_deliveries, 4);
         await confirm(tab, 'Save');
-        await sees(tab, 'The settings of shared are saved.');
+        await wasTold(tab, 'The settings of shared are saved.');
         assert.partialDeepStrictEqual(await api(demo, 'GET', 'groups/shared'), {max_deliveries: 9, max_in_flight: 7});
         await api(demo, 'DELETE', 'groups/shared');
     },
@@ -86,7 +86,7 @@ onTheDemo('the console with changes beside a dialog', {
         await sees(tab, 'may or may not have been carried out');
         await tab.unrouteAll();
         await tab.keyboard.press('Enter');
-        await sees(tab, 'The settings of cut are saved.');
+        await wasTold(tab, 'The settings of cut are saved.');
         await edit.and(tab.locator(':focus')).waitFor();
         assert.equal((await api(demo, 'GET', 'groups/cut')).max_in_flight, 12);
         await api(demo, 'DELETE', 'groups/cut');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {groupWithRows, receive} from './groups.js';
 import {api, sql, until} from './programs.js';
 import {onTheDemo} from './suite.js';
-import {assertAccessible, confirm, press, pressAndConfirm, sees, tick, type, visit} from './tab.js';
+import {assertAccessible, confirm, press, pressAndConfirm, sees, tick, type, visit, wasTold} from './tab.js';
 
 /**
  * Saves the settings of a group over a slow network, and leaves the dialog. Returns the request, which has not reached the node yet.
@@ -34,7 +34,7 @@ onTheDemo('the console with groups', {
         await sees(tab, '3 events will be delivered again.');
         await sees(tab, 'penstock groups seek replayed --at earliest');
         await confirm(tab, 'Seek');
-        await sees(tab, 'replayed continues at offset 0.');
+        await wasTold(tab, 'replayed continues at offset 0.');
         assert.deepEqual((await receive(demo, 'replayed', 3)).notes, ['one', 'three', 'two']);
         await assertAccessible(tab);
     },
@@ -108,7 +108,8 @@ onTheDemo('the console with groups', {
         await type(tab, 'Search the dead letters', 'declined');
         await press(tab, 'Select the matches');
         await pressAndConfirm(tab, 'Delete selected');
-        await sees(tab, '2 dead letters of sorted are deleted.');
+        await until('no dead letters', async () => (await api(demo, 'GET', 'groups/sorted')).dead_letters === 0);
+        await wasTold(tab, '2 dead letters of sorted are deleted.');
     },
 
     async 'should report the late answer to a closed dialog, and leave the next dialog open'(tab, demo) {
@@ -117,14 +118,14 @@ onTheDemo('the console with groups', {
         const accepted = await saveAndLeave(tab, '2m');
         await press(tab, 'Seek');
         await accepted.continue();
-        await sees(tab, 'The settings of slow are saved.');
+        await wasTold(tab, 'The settings of slow are saved.');
         assert.ok(await tab.getByRole('dialog', {name: 'Seek slow'}).isVisible(), 'the next dialog stays');
         await confirm(tab, 'Close');
 
         const refused = await saveAndLeave(tab, '3m');
         await api(demo, 'DELETE', 'groups/slow');
         await refused.continue();
-        await sees(tab.locator('.toast.bad'), 'slow');
+        await wasTold(tab, 'slow', 'bad');
         await tab.unrouteAll({behavior: 'ignoreErrors'});
     },
 
@@ -134,13 +135,13 @@ onTheDemo('the console with groups', {
         await visit(tab, '#/consumers/stuck?tab=messages');
         await press(tab.getByRole('row', {name: /one/}), /^Discard/);
         await confirm(tab, 'Discard');
-        await sees(tab, /^Event \d+ is discarded/);
+        await wasTold(tab, /^Event \d+ is discarded/);
         await assertAccessible(tab);
         await press(tab, 'Retry all now');
-        await sees(tab, '2 messages can be delivered again.');
+        await wasTold(tab, '2 messages can be delivered again.');
         assert.deepEqual((await receive(demo, 'stuck', 2)).notes, ['three', 'two']);
         await press(tab, 'Pause');
-        await sees(tab, 'penstock groups pause stuck');
+        await wasTold(tab, 'penstock groups pause stuck');
         assert.equal((await api(demo, 'GET', 'groups/stuck')).state, 'paused');
 
         await press(tab, 'Delete');
@@ -148,7 +149,7 @@ onTheDemo('the console with groups', {
         await tab.keyboard.press('Escape');
         assert.equal(await tab.locator(':focus').innerText(), 'Delete');
         await pressAndConfirm(tab, 'Delete');
-        await sees(tab, 'stuck is deleted.');
+        await wasTold(tab, 'stuck is deleted.');
         await assert.rejects(api(demo, 'GET', 'groups/stuck'), /UNKNOWN_GROUP/);
     },
 });

@@ -1,8 +1,8 @@
 // From ticked tables to a definition that is built, changed and deleted.
 import assert from 'node:assert/strict';
-import {api, sql} from './programs.js';
+import {api, sql, until} from './programs.js';
 import {onTheDemo} from './suite.js';
-import {assertAccessible, press, pressAndConfirm, sees, tick, type, unfold} from './tab.js';
+import {assertAccessible, press, pressAndConfirm, sees, tick, type, unfold, wasTold} from './tab.js';
 
 /** @param {Tab} tab @param {Target} demo */
 async function define(tab, demo) {
@@ -79,10 +79,10 @@ onTheDemo('the console with documents', {
         await sees(tab, 'name=<b>Old</b>');
         await assertAccessible(tab);
         await pressAndConfirm(tab, 'Dismiss the rows');
-        await sees(tab, 'still held are dismissed.');
+        await until('no held rows', async () => (await api(demo, 'GET', 'timers/doors')).held === 0);
+        await wasTold(tab, 'still held are dismissed.');
         await press(tab, 'Pause');
         await sees(tab, /^Paused$/);
-        assert.equal((await api(demo, 'GET', 'timers/doors')).held, 0);
         await pressAndConfirm(tab, 'Delete');
         await sees(tab, 'There are no timers');
         await assertAccessible(tab);

@@ -1,7 +1,7 @@
 // What an operator changes later, on the node of the walk.
 import assert from 'node:assert/strict';
 import {api, sql, until} from './programs.js';
-import {assertAccessible, confirm, connectTo, press, pressAndConfirm, sees, tick, type, visit} from './tab.js';
+import {assertAccessible, confirm, connectTo, press, pressAndConfirm, sees, tick, type, visit, wasTold} from './tab.js';
 
 /** @param {Tab} tab @param {Target} node */
 async function edit(tab, node) {
@@ -15,7 +15,7 @@ async function edit(tab, node) {
     await type(tab, 'Limit in flight', '3');
     await sees(tab, 'penstock groups update edited --visibility-timeout 2m --backoff 5s --max-rate 0.5 --max-in-flight 3 --clear where');
     await confirm(tab, 'Save');
-    await sees(tab, 'The settings of edited are saved.');
+    await wasTold(tab, 'The settings of edited are saved.');
     const group = await api(node, 'GET', 'groups/edited');
     assert.deepEqual([group.visibility_timeout, group.filter.where ?? ''], ['120s', '']);
     assert.deepEqual([group.backoff, group.max_rate, group.max_in_flight], ['5s', 0.5, 3]);
@@ -53,7 +53,8 @@ async function limitRetention(tab, node, url) {
     await sees(tab, 'penstock streams retention main --disk-share 70 --time 1s');
     await assertAccessible(tab);
     await confirm(tab, 'Save and delete');
-    await sees(tab, 'limited to 1 s and 70 % of the disk');
+    await until('the new retention', async () => (await api(node, 'GET', 'streams/main')).retention?.time);
+    await wasTold(tab, 'limited to 1 s and 70 % of the disk');
 }
 
 /** @param {Tab} tab @param {Target} node */
@@ -78,9 +79,9 @@ async function loseTheSlot(tab, url) {
 
 /**
  * A second source, with a slot and a publication that exist, loses that slot twice.
- * @param {Tab} tab @param {string} url of the database
+ * @param {Tab} tab @param {Target} node @param {string} url of the database
  */
-async function crossAGap(tab, url) {
+async function crossAGap(tab, node, url) {
     await sql(url, 'create table parcels (id int primary key)', 'create publication own for table parcels',
         'select pg_create_logical_replication_slot(\'own\', \'pgoutput\')', 'insert into parcels values (4711)');
     await visit(tab, '#/sources');
@@ -99,6 +100,7 @@ async function crossAGap(tab, url) {
 
     await loseTheSlot(tab, url);
     await pressAndConfirm(tab, 'Accept the gap');
+    await until('the source', async () => (await api(node, 'GET', 'sources/second')).code === 'ok');
     await sees(tab, /^Streaming$/);
     await sql(url, 'insert into parcels values (4712)');
     await visit(tab, '#/events?stream=second');
@@ -122,7 +124,7 @@ export async function operate(tab, node, url) {
     await limitRetention(tab, node, url);
     await edit(tab, node);
     await rotateKey(tab, node);
-    await crossAGap(tab, url);
+    await crossAGap(tab, node, url);
     await chooseAnotherStream(tab);
     await acceptLoss(tab, node);
 }

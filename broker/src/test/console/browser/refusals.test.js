@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {api, sql, until} from './programs.js';
 import {onTheDemo} from './suite.js';
-import {assertAccessible, confirm, press, sees, visit} from './tab.js';
+import {assertAccessible, confirm, press, sees, visit, wasTold} from './tab.js';
 
 /** @param {Tab} tab @param {string} name of the button in the dialog */
 const seesRefused = (tab, name) => tab.getByRole('dialog').getByRole('button', {name, exact: true, disabled: true}).waitFor();
@@ -56,7 +56,8 @@ async function deleteAll(tab, demo) {
     await sees(tab, 'They are read by reminders, which gets no more.');
     await assertAccessible(tab);
     await confirm(tab, 'Delete');
-    await sees(tab, 'shifts is deleted.');
+    await until('the end of the timer', async () => (await api(demo, 'GET', 'timers')).timers.length === 0);
+    await wasTold(tab, 'shifts is deleted.');
 
     await api(demo, 'DELETE', 'sources/branch?drop=true');
     await visit(tab, '#/sources');
@@ -70,7 +71,7 @@ async function deleteAll(tab, demo) {
     await visit(tab, '#/sources/branch');
     await press(tab, 'Delete the stream');
     await confirm(tab, 'Delete');
-    await sees(tab, 'The stream branch is deleted.');
+    await wasTold(tab, 'The stream branch is deleted.');
     await tab.getByRole('table', {name: 'Streams without a source'}).waitFor({state: 'detached'});
     await assert.rejects(api(demo, 'GET', 'streams/branch'));
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {join} from 'node:path';
 import {api, DIRECTORY, serve, sql, until} from './programs.js';
 import {onANode} from './suite.js';
-import {assertAccessible, confirm, press, sees, tick, type, visit} from './tab.js';
+import {assertAccessible, confirm, press, sees, tick, type, visit, wasTold} from './tab.js';
 
 const STREAM = 'said';
 
@@ -56,7 +56,7 @@ onANode('the console with results that differ from the request', {
         await press(tab, /^Delete event/);
         await api(node, 'POST', 'groups/raced/redrive', {});
         await confirm(tab, 'Delete');
-        await sees(tab.locator('.toast.info'), 'Nothing was changed, because the dead letter was redriven or deleted meanwhile.');
+        await wasTold(tab, 'Nothing was changed, because the dead letter was redriven or deleted meanwhile.', 'info');
     },
 
     async 'should tell that a resumed destination is disabled again'(tab, node, context) {
@@ -66,9 +66,9 @@ onANode('the console with results that differ from the request', {
         await change(node, 'insert into notes values (3)');
         await visit(tab, '#/destinations/gone');
         await press(tab, 'Resume');
-        await sees(tab.locator('.toast.info'), 'gone is resumed. Its next attempt shows whether the destination works.');
+        await wasTold(tab, 'gone is resumed. Its next attempt shows whether the destination works.', 'info');
         await visit(tab, '#/keys');
-        await sees(tab.locator('.toast.bad'), 'gone is disabled again.');
+        await wasTold(tab, 'gone is disabled again.', 'bad');
         await api(node, 'DELETE', 'webhooks/gone');
     },
 
@@ -89,7 +89,7 @@ onANode('the console with results that differ from the request', {
         await sees(tab, 'A dead letter whose event comes again is deleted');
         await assertAccessible(tab);
         await confirm(tab, 'Seek');
-        await sees(tab, `ended continues at offset ${start}.`);
+        await wasTold(tab, `ended continues at offset ${start}.`);
         assert.equal((await receive(node, 'ended')).length, 5);
     },
 

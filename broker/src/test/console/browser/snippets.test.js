@@ -4,7 +4,7 @@ import {consumerSnippets} from '../../../main/resources/console/logic/snippets.j
 import {api, sql, until} from './programs.js';
 import {Project} from './project.js';
 import {onTheDemo} from './suite.js';
-import {assertAccessible, generateKey, press, sees, snippet, tick, type, visit} from './tab.js';
+import {assertAccessible, generateKey, press, sees, snippet, tick, type, visit, wasTold} from './tab.js';
 
 const LANGUAGES = ['curl', 'Python', 'JavaScript', 'TypeScript', 'Java'];
 
@@ -84,7 +84,7 @@ onTheDemo('the console with programs to copy', {
         await assertAccessible(tab);
         await type(tab, 'Delay in seconds', '9');
         await press(tab, 'Create the queue');
-        await sees(tab, 'jobs is created.');
+        await wasTold(tab, 'jobs is created.');
         const {sqs_queue: name, queue} = await api(demo, 'GET', 'groups/jobs');
         assert.deepEqual([name, queue.delay, queue.message_retention], ['jobs.fifo', '9s', '172800s']);
     },

@@ -40,9 +40,15 @@ export async function signIn(tab, {console_url: link, token}) {
     await tab.getByRole('navigation', {name: 'Sections'}).waitFor();
 }
 
+/** Runs in the page, and keeps each toast after it has gone. */
+const RECORD_TOASTS = `window.toastsOfScene = new Map();
+    new MutationObserver(() => document.querySelectorAll('.toast').forEach((toast) =>
+        toastsOfScene.set(toast, {tones: [...toast.classList], text: toast.textContent})))
+        .observe(document, {childList: true, subtree: true})`;
+
 /** Leaves no message, no page and no polling for the next scene. */
 const SIGN_OUT = `document.querySelectorAll('.toast [aria-label=Dismiss]').forEach((button) => button.click());
-    import('./api/session.js').then(({signOut}) => signOut())`;
+    import('./api/session.js').then(({signOut}) => signOut()).then(() => toastsOfScene.clear())`;
 
 /**
  * Returns a function that plays one scene after the other in the same tab, because a new tab costs more than most scenes. A scene
@@ -58,6 +64,7 @@ export function stage(browser) {
     async function newTab() {
         const tab = await (await browser.newContext({viewport: {width: 1280, height: 900}, reducedMotion: 'reduce'})).newPage();
         tab.setDefaultTimeout(PATIENCE_MILLIS);
+        await tab.addInitScript(RECORD_TOASTS);
         tab.on('pageerror', (error) => faults.push(String(error)));
         tab.on('console', (line) => line.type() === 'error' && !/^Failed to load resource/.test(line.text()) && faults.push(line.text()));
         return tab.on('request', (request) => new URL(request.url()).origin !== origins.get(tab) && faults.push(`asked ${request.url()}`));
@@ -77,8 +84,24 @@ export function stage(browser) {
     };
 }
 
-/** Waits for a text. @param {Tab | import('playwright-core').Locator} place @param {string | RegExp} text */
-export const sees = (place, text) => place.getByText(text).filter({visible: true}).first().waitFor();
+/**
+ * Waits for a text outside the toasts. A toast does not count, because it passes, and may be about an earlier state.
+ * @param {Tab | import('playwright-core').Locator} place @param {string | RegExp} text
+ */
+export const sees = (place, text) =>
+    place.getByText(text).locator('xpath=self::*[not(ancestor::*[@class="toasts"])]').filter({visible: true}).first().waitFor();
+
+/**
+ * Waits until the scene has had this toast, even if it has gone since. That shows only what the page has said. To know that something has
+ * happened, ask the API.
+ * @param {Tab} tab @param {string | RegExp} text @param {Tone} [tone]
+ */
+export const wasTold = (tab, text, tone) => until(`the toast ${text}`, async () => {
+    /** @type {{tones: string[], text: string}[]} */
+    const toasts = await tab.evaluate('[...toastsOfScene.values()]');
+    return toasts.some((toast) => (!tone || toast.tones.includes(tone))
+        && (typeof text === 'string' ? toast.text.includes(text) : text.test(toast.text)));
+});
 
 /**
  * Waits until a control takes the focus and is ready. Playwright sends keys also if it is behind a dialog, and they are lost then.

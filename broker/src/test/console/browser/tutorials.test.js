@@ -4,7 +4,7 @@ import {json} from 'node:stream/consumers';
 import {api, PORT, serve, sql, until} from './programs.js';
 import {Project} from './project.js';
 import {onANode} from './suite.js';
-import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, type, unfold, visit} from './tab.js';
+import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, type, unfold, visit, wasTold} from './tab.js';
 
 /** @typedef {{tab: Tab, node: Target, url: string, context: import('node:test').TestContext}} Walk */
 
@@ -178,7 +178,7 @@ async function changeThePassword({tab, url, node}) {
     await assertAccessible(tab);
     assert.doesNotMatch(stored + await tab.locator('body').textContent(), /hunter/);
     await press(tab, 'Save');
-    await sees(tab, 'The source neondb is saved.');
+    await wasTold(tab, 'The source neondb is saved.');
     const {bigint, numeric, slot} = await api(node, 'GET', 'sources/neondb');
     assert.deepEqual([bigint, numeric, slot], ['safe', 'number', 'sequin_slot']);
 }

@@ -1,8 +1,8 @@
 // What people type and paste gives the same result on every page, or a message.
 import assert from 'node:assert/strict';
-import {sql, until} from './programs.js';
+import {api, sql, until} from './programs.js';
 import {onANode} from './suite.js';
-import {assertAccessible, connectTo, press, sees, tick, type, visit} from './tab.js';
+import {assertAccessible, connectTo, press, sees, tick, type, visit, wasTold} from './tab.js';
 
 /** @param {Target} node */
 const urlOf = (node) => node.postgres.replace('postgres@', 'typist:hunter2@').replace(/\w+$/, 'typed');
@@ -77,9 +77,8 @@ onANode('the console with what people type', {
         assert.doesNotMatch(await everythingStored(tab), /hunter2/);
         await tab.goBack();
         await press(tab, 'Create the group');
-        await sees(tab, 'typed-orders is created.');
-        await until('the slot', async () => (await sql(urlOf(node),
-            'select from pg_replication_slots where database = current_database() and confirmed_flush_lsn is not null')).length > 0);
+        await wasTold(tab, 'typed-orders is created.');
+        await until('the source', async () => (await api(node, 'GET', 'sources/typed')).code === 'ok');
         await sql(urlOf(node), 'insert into orders values (42, 500)', 'insert into sales.leads values (\'ann@example.com\', \'555\')',
             'insert into "v1.items" values (7)', 'insert into "Say ""hi"", Ann" values (7, 42)');
     },

@@ -7,7 +7,7 @@ import {promisify} from 'node:util';
 import {operate} from './operate.js';
 import {api, DIRECTORY, serve, sql, until} from './programs.js';
 import {onANode} from './suite.js';
-import {assertAccessible, confirm, generateKey, press, pressAndConfirm, sees, tick, type, unfold, visit} from './tab.js';
+import {assertAccessible, confirm, generateKey, press, pressAndConfirm, sees, tick, type, unfold, visit, wasTold} from './tab.js';
 
 /** @param {Target} node */
 const urlOf = (node) => node.postgres.replace('postgres@', 'walker:hunter2@').replace(/\w+$/, 'walk');
@@ -113,7 +113,7 @@ async function editCopy(tab, source) {
     await unfold(tab, 'More settings');
     await type(tab, 'Batch size', '10');
     await confirm(tab, 'Save');
-    await sees(tab, 'penstock sinks update copy --batch-size 10');
+    await wasTold(tab, 'penstock sinks update copy --batch-size 10');
     await assertAccessible(tab);
     await sql(source, 'update people set name = name');
     await visit(tab, '#/consumers/copy?tab=attempts');
@@ -196,7 +196,7 @@ onANode('the console without a source', {
         await press(tab, 'Delete rule 1');
         await assertAccessible(tab);
         await press(tab, 'Add the destination');
-        await sees(tab, 'lake is created.');
+        await wasTold(tab, 'lake is created.');
         const sink = await api(node, 'GET', 'sinks/lake');
         assert.deepEqual([sink.type, sink.destination], ['archive', target]);
         await visit(tab, '#/destinations/lake');
@@ -251,7 +251,7 @@ onANode('the console without a source', {
         await sees(tab.getByRole('dialog'), /ADD TABLE ONLY/);
         await assertAccessible(tab);
         await press(tab, 'Exclude the column');
-        await sees(tab, /no longer reaches Penstock/);
+        await wasTold(tab, /no longer reaches Penstock/);
     },
 
     'should limit the retention, edit groups, rotate a key, resync after a gap and accept a loss':
