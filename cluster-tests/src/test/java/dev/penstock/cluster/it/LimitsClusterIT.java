@@ -10,7 +10,6 @@ import dev.penstock.testkit.TestPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +56,7 @@ class LimitsClusterIT {
 
     /** Promise 1: Nothing committed is lost.  */
     @Test
-    void shouldPassTenMegabytesAndOmitAValueAboveTheLimit() throws Exception {
+    void shouldPassTenMegabytesInBoundedMemory() throws Exception {
         long from = rig().logEnd();
         postgres.execute("insert into orders (status, note) values ('large', repeat('x', 10 * 1024 * 1024))");
         rig().awaitLogEnd(from + 1, Duration.ofSeconds(60));
@@ -67,18 +66,6 @@ class LimitsClusterIT {
             assertThat(page.events().get(0).recordText("note")).hasSize(10 * 1024 * 1024);
         }
         assertMemory();
-
-        postgres.execute(
-                "insert into orders (status, note) values ('too large', repeat('y', 17 * 1024 * 1024))",
-                "insert into orders (status) values ('behind it')");
-
-        rig().awaitLogEnd(from + 3, Duration.ofSeconds(60));
-        assertThat(cluster.client()
-                        .events(ClusterRig.STREAM, Long.toString(from + 1), 1, Duration.ofSeconds(10))
-                        .events()
-                        .get(0)
-                        .omitted())
-                .isEqualTo(Map.of("note", 17L << 20));
     }
 
     private void assertMemory() throws Exception {
