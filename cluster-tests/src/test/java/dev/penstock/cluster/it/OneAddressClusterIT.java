@@ -2,7 +2,9 @@ package dev.penstock.cluster.it;
 
 import dev.penstock.client.GroupSpec;
 import dev.penstock.local.process.Balancer;
-import dev.penstock.local.process.NodeSpec;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The quickstart's programs, as they stand there, behind the demo's load balancer. */
-@OnSharedProcesses
+@OnSharedCluster(SampleTables.class)
 @Tag("slow")
 class OneAddressClusterIT {
 
@@ -38,7 +40,7 @@ class OneAddressClusterIT {
 
     /** Promise 9: Any one node may fail, and no row is more than 3 to 5 seconds late. */
     @Test
-    void shouldKeepTheSdksRunningWhileEachNodeIsKilledInTurn(ProcessCluster cluster) throws Exception {
+    void shouldKeepTheSdksRunningWhileEachNodeIsKilledInTurn(InProcessCluster cluster) throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
         NpmProject.SQS_CLIENTS.install();
         try (Balancer balancer = Balancer.before(cluster.urls())) {
@@ -47,11 +49,12 @@ class OneAddressClusterIT {
             }
             writeUntilAllGoOn(cluster);
 
-            for (NodeSpec node : cluster.rig().cluster().specs()) {
+            for (int node = 0; node < cluster.urls().size(); node++) {
                 write(cluster, 100);
-                cluster.rig().process(node.id()).kill();
+                cluster.crash(node);
                 writeUntilAllGoOn(cluster);
-                cluster.rig().start();
+                cluster.start(node);
+                cluster.awaitReady();
             }
 
             for (Application program : programs) {
@@ -63,12 +66,10 @@ class OneAddressClusterIT {
                                 .count()
                         == rows);
             }
-        } finally {
-            LANGUAGES.forEach(language -> cluster.client().deleteGroup("sdk-" + language));
         }
     }
 
-    private Application start(ProcessCluster cluster, Balancer balancer, String language) throws IOException {
+    private Application start(TestCluster cluster, Balancer balancer, String language) throws IOException {
         String group = "sdk-" + language;
         cluster.client().createGroup(GroupSpec.named(group).on(cluster.stream()));
         Map<String, String> variables = Application.variables(cluster, "consume:" + group);
@@ -98,7 +99,7 @@ class OneAddressClusterIT {
         };
     }
 
-    private void writeUntilAllGoOn(ProcessCluster cluster) throws Exception {
+    private void writeUntilAllGoOn(TestCluster cluster) throws Exception {
         String next = "turn " + (rows + 1) + ".";
         for (Application program : programs) {
             program.runUntil(() -> {
@@ -108,7 +109,7 @@ class OneAddressClusterIT {
         }
     }
 
-    private void write(ProcessCluster cluster, int count) throws SQLException {
+    private void write(TestCluster cluster, int count) throws SQLException {
         cluster.postgres()
                 .execute(
                         "insert into orders (status, note) select 'new', 'turn ' || n || '.' from generate_series(%d, %d) n"
