@@ -1,25 +1,29 @@
 package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.load.LogReader;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.local.process.BrokerProgram;
 import dev.penstock.local.process.FileTrees;
 import dev.penstock.local.process.ManagedProcess;
-import dev.penstock.local.process.NodeSpec;
+import dev.penstock.raft.disk.StartRefused;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
-import dev.penstock.testkit.Weight;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -27,92 +31,122 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Nodes that were down for long, or lost their data. The cluster keeps little Raft log, so that they need a snapshot. */
+/**
+ * Nodes that were down for long, or lost their data. The cluster keeps little Raft log, so that they need a snapshot. A node runs as a
+ * process only where a test needs its own log or its command line.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Order(3)
-@Weight(Weight.Kind.BUSY_PROCESSES)
 class RejoinClusterIT {
-    private static final Duration CATCH_UP = Duration.ofSeconds(60);
-
     /** Ratis purges the log in steps of a thousand entries, which fewer rows would take long to fill. */
     private static final double ROWS_PER_SECOND_TO_PURGE = 100;
 
-    private TestPostgres postgres;
-    private ProcessCluster cluster;
+    private final List<ManagedProcess> processes = new ArrayList<>();
+    private InProcessCluster cluster;
+    private List<BrokerApi> nodes;
+    private CapturedLog aboutFiles;
 
     @BeforeAll
     void startCluster() throws Exception {
-        cluster = ProcessCluster.start(
-                "storage:",
-                "  snapshot_bytes: 1MiB",
-                "  snapshot_interval: 2s",
-                "  preserve_log_bytes: 1MiB",
-                "  min_free: 16MiB");
-        postgres = cluster.postgres();
+        cluster = InProcessCluster.own(
+                3,
+                TestPostgres.started(),
+                new SampleTables(),
+                "storage: { snapshot_bytes: 1MiB, snapshot_interval: 2s, preserve_log_bytes: 1MiB, min_free: 16MiB }");
+        nodes = TrialNodes.of(cluster).apis();
+        String directory = directory().toString();
+        aboutFiles = CapturedLog.of(
+                event -> String.valueOf(event.getFormattedMessage()).contains(directory));
     }
 
     @AfterAll
     void stopCluster() throws Exception {
+        aboutFiles.close();
         cluster.close();
     }
 
     @BeforeEach
-    void healthy() throws Exception {
-        rig().start();
+    void healthy() {
+        cluster.startStopped();
+        cluster.awaitReady();
     }
 
-    private ClusterRig rig() {
-        return cluster.rig();
+    @AfterEach
+    void stopProcesses() throws InterruptedException {
+        for (ManagedProcess process : processes) {
+            process.kill();
+        }
+        processes.clear();
+    }
+
+    private Path directory() {
+        return cluster.configuration(0).resolveSibling("");
+    }
+
+    private ManagedProcess startProcess(int node, String... options) throws IOException {
+        List<String> command = new ArrayList<>(BrokerProgram.command());
+        command.addAll(List.of("start", "--config", cluster.configuration(node).toString()));
+        command.addAll(List.of(options));
+        ManagedProcess process = ManagedProcess.start(
+                "n" + (node + 1), command, directory(), Files.createTempFile(directory(), "node-", ".log"));
+        processes.add(process);
+        Awaitility.await("the readiness of the process")
+                .atMost(TestCluster.TIMEOUT)
+                .failFast(
+                        () -> assertThat(process.isAlive()).as(process::logTail).isTrue())
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> cluster.send(node, "GET", "/health/ready", "").statusCode() == 200);
+        return process;
     }
 
     /** Promise 2: Each change is stored exactly once, in commit order. */
     @Test
     void shouldCatchUpAFollowerBeyondThePurgedLogBySnapshot() throws Exception {
-        String follower = rig().followers().get(0);
-        NodeSpec spec = rig().cluster().spec(follower);
+        int follower = cluster.follower();
         for (int i = 0; i < 3; i++) {
             Rows.insertLarge(cluster, 4_000);
         }
-        new Trial(rig(), postgres, ROWS_PER_SECOND_TO_PURGE).run(() -> {
-            rig().process(follower).stop(Duration.ofSeconds(10));
+        new Trial(cluster, ROWS_PER_SECOND_TO_PURGE).run(() -> {
+            cluster.stop(follower);
             // No follower's log ends later.
-            String leader = rig().leader();
-            long end = rig().node(leader).cluster().nodes().stream()
-                    .filter(node -> node.id().equals(leader))
-                    .mapToLong(BrokerApi.Node::appliedIndex)
-                    .findFirst()
-                    .orElseThrow();
+            long end = appliedIndex(cluster.leader());
             // More than a segment, 4 MiB.
             for (int i = 0; i < 2; i++) {
                 Rows.insertLarge(cluster, 4_000);
             }
             Awaitility.await("the log begins behind what the follower has")
-                    .atMost(CATCH_UP)
-                    .until(() -> firstLogIndex(rig().leader()) > end + 1);
-            rig().cluster().start(spec, List.of());
-            rig().awaitReady();
+                    .atMost(TestCluster.TIMEOUT)
+                    .until(() -> firstLogIndex(cluster.leader()) > end + 1);
+            startProcess(follower);
         });
         assertSameLogs();
-        assertThat(fetchedBytes(spec))
+        assertThat(fetchedBytes(processes.getFirst()))
                 .as("it got what it lacked, not what it had")
-                .isLessThan(tableBytes(spec) * 7 / 10);
+                .isLessThan(tableBytes(follower) * 7 / 10);
     }
 
-    /** At its last start. */
-    private static long fetchedBytes(NodeSpec spec) throws Exception {
+    private long appliedIndex(int node) throws Exception {
+        return nodes.get(node).cluster().nodes().stream()
+                .filter(member -> member.id().equals("n" + (node + 1)))
+                .mapToLong(BrokerApi.Node::appliedIndex)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static long fetchedBytes(ManagedProcess node) throws Exception {
         return Pattern.compile("Fetched (\\d+) bytes of the state")
-                .matcher(Files.readString(spec.log()))
+                .matcher(Files.readString(node.log()))
                 .results()
                 .map(found -> Long.parseLong(found.group(1)))
                 .reduce((before, last) -> last)
-                .orElseThrow(() -> new AssertionError("the node fetched nothing: see " + spec.log()));
+                .orElseThrow(() -> new AssertionError("the node fetched nothing: " + node.logTail()));
     }
 
-    private static long tableBytes(NodeSpec spec) throws Exception {
+    private long tableBytes(int node) throws Exception {
         long bytes = 0;
         try (Stream<Path> files =
-                Files.list(spec.dataDirectory().resolve("machine").resolve("db"))) {
+                Files.list(cluster.dataDirectory(node).resolve("machine").resolve("db"))) {
             for (Path table :
                     files.filter(file -> file.toString().endsWith(".sst")).toList()) {
                 bytes += Files.size(table);
@@ -124,28 +158,28 @@ class RejoinClusterIT {
     /** Promise 9: Any one node may fail, and no row is more than 3 to 5 seconds late. Its state differed from the others'; its log and its vote are whole. */
     @Test
     void shouldReplaceADamagedStateByThatOfAPeer() throws Exception {
-        String follower = rig().followers().get(0);
-        NodeSpec spec = rig().cluster().spec(follower);
-        new Trial(rig(), postgres, Trial.FEW_ROWS_PER_SECOND).run(() -> {
-            rig().process(follower).stop(Duration.ofSeconds(10));
-            Files.writeString(
-                    spec.dataDirectory().resolve("repair-needed"), "format=1\nreason=the digest differs\nindex=7\n");
-            rig().cluster().start(spec, List.of());
-            rig().awaitReady();
+        int follower = cluster.follower();
+        Path mark = cluster.dataDirectory(follower).resolve("repair-needed");
+        new Trial(cluster, Trial.FEW_ROWS_PER_SECOND).run(() -> {
+            cluster.stop(follower);
+            Files.writeString(mark, "format=1\nreason=the digest differs\nindex=7\n");
+            cluster.start(follower);
+            cluster.awaitReady();
         });
-        assertThat(spec.dataDirectory().resolve("repair-needed")).doesNotExist();
+        assertThat(mark).doesNotExist();
         assertSameLogs();
     }
 
     @Test
     void shouldRefuseAnEmptiedNodeAndTakeItBackByJoinUnderLoad() throws Exception {
-        String follower = rig().followers().get(0);
-        NodeSpec spec = rig().cluster().spec(follower);
-        new Trial(rig(), postgres, Trial.FEW_ROWS_PER_SECOND).run(() -> {
-            empty(spec);
-            assertRefusedWithoutJoin(spec);
-            rig().cluster().start(spec, List.of("--join"));
-            rig().awaitReady();
+        int follower = cluster.follower();
+        new Trial(cluster, Trial.FEW_ROWS_PER_SECOND).run(() -> {
+            empty(follower);
+            assertThatThrownBy(() -> cluster.start(follower))
+                    .cause()
+                    .isInstanceOf(StartRefused.class)
+                    .hasMessageContaining("--join");
+            startProcess(follower, "--join");
         });
         assertSameLogs();
     }
@@ -154,43 +188,30 @@ class RejoinClusterIT {
     @Test
     void shouldTakeAnEmptiedNodeBackOnAnIdleCluster() throws Exception {
         Rows.insert(cluster, 1_000);
-        String follower = rig().followers().get(1);
-        NodeSpec spec = rig().cluster().spec(follower);
-        empty(spec);
+        int follower = cluster.follower();
 
-        rig().cluster().start(spec, List.of("--join"));
+        cluster.rejoinEmpty(follower);
 
-        rig().awaitReady();
+        cluster.awaitReady();
         assertSameLogs();
         // It counts: with another node gone there still is a quorum.
-        String leader = rig().leader();
-        String other = rig().followers().stream()
-                .filter(id -> !id.equals(follower))
+        int leader = cluster.leader();
+        cluster.crash(IntStream.range(0, nodes.size())
+                .filter(node -> node != leader && node != follower)
                 .findFirst()
-                .orElseThrow();
-        rig().process(other).kill();
+                .orElseThrow());
         Rows.insert(cluster, 100);
-        assertThat(rig().leader()).isEqualTo(leader);
+        assertThat(cluster.leader()).isEqualTo(leader);
     }
 
-    private void empty(NodeSpec spec) throws Exception {
-        rig().process(spec.id()).kill();
-        FileTrees.delete(spec.dataDirectory());
-    }
-
-    private void assertRefusedWithoutJoin(NodeSpec spec) throws Exception {
-        rig().cluster().start(spec, List.of());
-        ManagedProcess process = rig().process(spec.id());
-        assertThat(process.awaitExit(Duration.ofSeconds(30)))
-                .as("it refuses to start")
-                .isTrue();
-        assertThat(process.exitCode()).isNotZero();
-        assertThat(process.logTail()).contains("--join");
+    private void empty(int node) throws Exception {
+        cluster.crash(node);
+        FileTrees.delete(cluster.dataDirectory(node));
     }
 
     /** First index of the oldest segment of the node's Raft log. */
-    private long firstLogIndex(String id) throws Exception {
-        Path raft = rig().cluster().spec(id).dataDirectory().resolve("raft");
+    private long firstLogIndex(int node) throws Exception {
+        Path raft = cluster.dataDirectory(node).resolve("raft");
         Path current;
         try (Stream<Path> groups = Files.list(raft)) {
             current = groups.map(group -> group.resolve("current"))
@@ -210,16 +231,18 @@ class RejoinClusterIT {
 
     /** Every node holds the whole log, the same on each; and no snapshot was taken from under a node that read it. */
     private void assertSameLogs() throws Exception {
-        for (NodeSpec spec : rig().cluster().specs()) {
-            assertThat(spec.log()).content().doesNotContain("Failed to Files.newInputStream");
+        String missingFile = "Failed to Files.newInputStream";
+        assertThat(aboutFiles.text()).doesNotContain(missingFile);
+        for (ManagedProcess process : processes) {
+            assertThat(process.log()).content().doesNotContain(missingFile);
         }
-        long end = rig().logEnd();
+        long end = cluster.logEnd();
         List<LogReader.Stretch> logs = new ArrayList<>();
-        for (BrokerApi node : rig().nodes()) {
+        for (BrokerApi node : nodes) {
             Awaitility.await(node.url() + " catches up")
-                    .atMost(CATCH_UP)
+                    .atMost(TestCluster.TIMEOUT)
                     .until(() -> node.cluster().nodes().stream().allMatch(n -> n.logEndOffset() >= end));
-            logs.add(LogReader.read(node, ClusterRig.STREAM, 0, end, change -> true));
+            logs.add(LogReader.read(node, cluster.stream(), 0, end, change -> true));
         }
         for (LogReader.Stretch log : logs) {
             assertThat(log.firstDifference(logs.get(0))).isEmpty();

@@ -13,6 +13,7 @@ import dev.penstock.cluster.load.LogReader;
 import dev.penstock.cluster.load.Workload;
 import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.testkit.Seed;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.net.URI;
 import java.time.Duration;
@@ -49,7 +50,7 @@ public final class Trial {
     /** Deliveries before the fault: about three receives for each of these consumers. */
     private static final int BUSY_DELIVERIES = 3 * BUSY_CONSUMERS * BUSY_MESSAGES;
 
-    private final ClusterRig rig;
+    private final TrialNodes nodes;
     private final TestPostgres postgres;
     private final double rowsPerSecond;
     private final boolean busy;
@@ -79,11 +80,15 @@ public final class Trial {
     }
 
     public Trial(ClusterRig rig, TestPostgres postgres, double rowsPerSecond) {
-        this(rig, postgres, rowsPerSecond, false, false);
+        this(TrialNodes.of(rig), postgres, rowsPerSecond, false, false);
     }
 
-    private Trial(ClusterRig rig, TestPostgres postgres, double rowsPerSecond, boolean busy, boolean alsoOrdered) {
-        this.rig = rig;
+    Trial(TestCluster cluster, double rowsPerSecond) {
+        this(TrialNodes.of(cluster), cluster.postgres(), rowsPerSecond, false, false);
+    }
+
+    private Trial(TrialNodes nodes, TestPostgres postgres, double rowsPerSecond, boolean busy, boolean alsoOrdered) {
+        this.nodes = nodes;
         this.postgres = postgres;
         this.rowsPerSecond = rowsPerSecond;
         this.busy = busy;
@@ -92,24 +97,22 @@ public final class Trial {
 
     /** The fault strikes while consumers work off a backlog. */
     public static Trial ofBusyGroup(ClusterRig rig, TestPostgres postgres) {
-        return new Trial(rig, postgres, ROWS_PER_SECOND, true, false);
+        return new Trial(TrialNodes.of(rig), postgres, ROWS_PER_SECOND, true, false);
     }
 
     /** An ordered group is consumed beside the plain one. */
     static Trial withOrderedGroup(ClusterRig rig, TestPostgres postgres) {
-        return new Trial(rig, postgres, ROWS_PER_SECOND, false, true);
+        return new Trial(TrialNodes.of(rig), postgres, ROWS_PER_SECOND, false, true);
     }
 
     /** Runs load, the fault in its midst, and all checks. */
     public void run(Fault fault) throws Exception {
         String group = "trial-" + COUNTER.incrementAndGet();
-        createGroup(rig, group, "latest", VISIBILITY);
+        createGroup(nodes, group, "latest", VISIBILITY);
         List<Group> groups = new ArrayList<>(List.of(new Group(group, false)));
         if (alsoOrdered) {
             groups.add(new Group(group + "-ordered", true));
-            new PenstockClient(
-                            URI.create(rig.nodes().get(0).url()),
-                            rig.plan().key().token())
+            new PenstockClient(URI.create(nodes.apis().get(0).url()), nodes.token())
                     .createGroup(GroupSpec.named(group + "-ordered").inOrder().visibleAfter(VISIBILITY));
         }
         Outcome outcome = observe(groups, Seed.VALUE + COUNTER.get(), fault);
@@ -124,9 +127,9 @@ public final class Trial {
     public Outcome observe(List<Group> groups, long seed, Fault fault) throws Exception {
         LOG.info("trial of {} with seed {}", groups.stream().map(Group::name).toList(), seed);
         groups.forEach(group -> records.put(group, new ConsumerRecord(true)));
-        long from = rig.logEnd();
+        long from = nodes.logEnd();
         try (OracleSlot oracle = OracleSlot.create(postgres, "oracle_" + COUNTER.incrementAndGet());
-                Workload workload = new Workload(rig.postgres().jdbcUrl(), ledger, rowsPerSecond, seed)) {
+                Workload workload = new Workload(nodes.jdbcUrl(), ledger, rowsPerSecond, seed)) {
             long changes = Math.round(rowsPerSecond * LOADED_SECONDS);
             workload.start();
             warmUp(changes);
@@ -159,7 +162,7 @@ public final class Trial {
                     .atMost(Drain.STANDSTILL)
                     .until(() -> firstRecord().deliveries().size() >= BUSY_DELIVERIES);
         } else {
-            startConsumers(rig.nodes().size(), Consumer.MAX_MESSAGES);
+            startConsumers(nodes.apis().size(), Consumer.MAX_MESSAGES);
             awaitMore(changes);
         }
     }
@@ -181,7 +184,7 @@ public final class Trial {
                 + records.values().stream().map(Trial::settled).toList() + ", and then none for "
                 + Drain.STANDSTILL.toSeconds()
                 + " s; the first lacks " + ledger.outstanding() + "; last failure of a consumer: "
-                + firstRecord().lastFailure() + "; the log ends at " + rig.logEnd());
+                + firstRecord().lastFailure() + "; the log ends at " + nodes.logEnd());
     }
 
     private static long settled(ConsumerRecord record) {
@@ -198,10 +201,14 @@ public final class Trial {
     }
 
     public static void createGroup(ClusterRig rig, String group, String start, Duration visibility) {
+        createGroup(TrialNodes.of(rig), group, start, visibility);
+    }
+
+    private static void createGroup(TrialNodes nodes, String group, String start, Duration visibility) {
         Awaitility.await("group " + group)
                 .ignoreExceptionsInstanceOf(java.io.IOException.class)
                 .until(() -> {
-                    rig.nodes().get(0).createGroup(group, ClusterRig.STREAM, start, visibility);
+                    nodes.apis().get(0).createGroup(group, ClusterRig.STREAM, start, visibility);
                     return true;
                 });
     }
@@ -212,7 +219,7 @@ public final class Trial {
             Ledger acks = record == firstRecord() ? ledger : new Ledger(false);
             for (int i = 0; i < count; i++) {
                 Consumer consumer = new Consumer(
-                        rig::nodes, i % rig.nodes().size(), group.name(), max, Duration.ofSeconds(1), acks, record);
+                        nodes::apis, i % nodes.apis().size(), group.name(), max, Duration.ofSeconds(1), acks, record);
                 Thread thread = new Thread(consumer, "trial-consumer-" + i);
                 thread.start();
                 consumers.add(consumer);
@@ -230,12 +237,12 @@ public final class Trial {
 
     private Outcome check(Workload workload, OracleSlot oracle, long from, Optional<String> undelivered)
             throws Exception {
-        rig.awaitReady();
-        long end = rig.logEnd();
-        List<BrokerApi> nodes = rig.nodes();
-        LogReader.Stretch log = LogReader.read(nodes.get(0), ClusterRig.STREAM, from, end, workload::owns);
+        nodes.awaitReady();
+        long end = nodes.logEnd();
+        List<BrokerApi> apis = nodes.apis();
+        LogReader.Stretch log = LogReader.read(apis.get(0), ClusterRig.STREAM, from, end, workload::owns);
         TrialCheck check = new TrialCheck(log, ledger.transactions());
-        for (BrokerApi node : nodes.subList(1, nodes.size())) {
+        for (BrokerApi node : apis.subList(1, apis.size())) {
             check.compareWithNode(node.url(), LogReader.read(node, ClusterRig.STREAM, from, end, change -> false));
         }
         check.compareWithPostgres(oracle.take().stream().filter(workload::owns).toList());
