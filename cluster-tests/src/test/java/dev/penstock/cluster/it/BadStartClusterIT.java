@@ -1,7 +1,13 @@
 package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.penstock.base.config.ConfigLoader;
+import dev.penstock.broker.cli.PenstockCommand;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.node.Node;
 import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.local.postgres.DemoDatabase;
 import dev.penstock.local.postgres.GivenServer;
@@ -9,15 +15,18 @@ import dev.penstock.local.process.BrokerProgram;
 import dev.penstock.local.process.ClusterPlan;
 import dev.penstock.local.process.ManagedProcess;
 import dev.penstock.local.process.NodeSpec;
+import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -27,17 +36,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that cannot work says why in one sentence, with the remedy, and changes nothing. */
+/** A node that cannot work says why in one sentence, with the remedy, and changes nothing. All but one start in this JVM. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class BadStartClusterIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final String PASSWORD = "a password";
 
     @TempDir
     Path directory;
 
-    private final List<ManagedProcess> started = new ArrayList<>();
     private TestPostgres postgres;
     private int counter;
 
@@ -58,11 +65,7 @@ class BadStartClusterIT {
     }
 
     @AfterEach
-    void stop() throws Exception {
-        for (ManagedProcess process : started) {
-            process.stop(Duration.ofSeconds(10));
-        }
-        started.clear();
+    void checkPostgres() throws Exception {
         List<String> slots = postgres.query("select slot_name from pg_replication_slots");
         assertThat(slots).as("nothing was made in Postgres").isEmpty();
     }
@@ -93,21 +96,40 @@ class BadStartClusterIT {
         return postgres.url("bad_start", TestPostgres.DATABASE);
     }
 
-    private ManagedProcess start(NodeSpec spec) throws Exception {
-        ManagedProcess process = ManagedProcess.start(spec.id(), spec.command(), spec.directory(), spec.log());
-        started.add(process);
-        return process;
+    private static Node open(NodeSpec spec) throws Exception {
+        return Node.open(ConfigLoader.load(spec.config(), Map.of()).config());
     }
 
-    private String refused(NodeSpec spec) throws Exception {
-        ManagedProcess process = start(spec);
-        assertThat(process.awaitExit(PATIENCE))
-                .as("it gives up; log: %s", process.logTail())
-                .isTrue();
+    /** Returns the reason of the refusal. */
+    private static String refused(NodeSpec spec) {
+        String thread = Thread.currentThread().getName();
+        try (CapturedLog log = CapturedLog.of(event -> event.getThreadName().equals(thread))) {
+            String reason = assertThatThrownBy(() -> open(spec).close())
+                    .isInstanceOf(StartRefused.class)
+                    .actual()
+                    .getMessage();
+            assertPlain(log.text() + reason);
+            return String.valueOf(reason);
+        }
+    }
+
+    /** Returns all that the process has printed. */
+    private static String refusedAsAProcess(NodeSpec spec) throws Exception {
+        ManagedProcess process = ManagedProcess.start(spec.id(), spec.command(), spec.directory(), spec.log());
+        try {
+            assertThat(process.awaitExit(TestCluster.TIMEOUT))
+                    .as("it gives up; log: %s", process.logTail())
+                    .isTrue();
+        } finally {
+            process.kill();
+        }
         assertThat(process.exitCode()).isNotZero();
-        String said = process.logTail();
+        assertPlain(process.logTail());
+        return process.logTail();
+    }
+
+    private static void assertPlain(String said) {
         assertThat(said).doesNotContain("\tat dev.penstock").doesNotContain(PASSWORD);
-        return said;
     }
 
     private static boolean isEmpty(Path path) throws Exception {
@@ -172,13 +194,14 @@ class BadStartClusterIT {
         }
     }
 
+    /** This refusal comes last, when most threads run, so it shows best that the process ends. */
     @Test
     void shouldRefuseARaftPortThatIsTaken() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             NodeSpec spec =
                     node(directory.resolve("raft"), FreePorts.one(), socket.getLocalPort(), goodUrl(), "cluster-raft");
 
-            assertThat(refused(spec)).contains("already in use", "raft.bind");
+            assertThat(refusedAsAProcess(spec)).contains("already in use", "raft.bind");
         }
     }
 
@@ -194,12 +217,10 @@ class BadStartClusterIT {
     @Test
     void shouldRefuseTheDirectoryOfAnotherCluster() throws Exception {
         NodeSpec mine = node(goodUrl());
-        ManagedProcess first = start(mine);
-        org.awaitility.Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> !isEmpty(mine.dataDirectory())
-                        && !postgres.query("select 1 from pg_replication_slots").isEmpty());
-        first.stop(Duration.ofSeconds(10));
+        try (Node _ = open(mine)) {
+            await().until(() -> !postgres.query("select 1 from pg_replication_slots where active")
+                    .isEmpty());
+        }
         try {
             NodeSpec foreign = node(mine.directory(), mine.httpPort(), mine.raftPort(), goodUrl(), "cluster-other");
 
@@ -207,6 +228,8 @@ class BadStartClusterIT {
                     .contains("cluster-other")
                     .contains(mine.dataDirectory().toString());
         } finally {
+            await().until(() -> postgres.query("select 1 from pg_replication_slots where active")
+                    .isEmpty());
             postgres.query("select pg_drop_replication_slot(slot_name) from pg_replication_slots");
         }
     }
@@ -216,7 +239,19 @@ class BadStartClusterIT {
         NodeSpec spec = node(goodUrl());
         Files.writeString(
                 spec.config(), Files.readString(spec.config()) + "storge:\n  block_cache: 1MiB\ninsecure: perhaps\n");
+        StringWriter said = new StringWriter();
+        PrintWriter output = new PrintWriter(said, true);
 
-        assertThat(refused(spec)).contains("storge").contains("storage").contains("insecure");
+        int exitCode = PenstockCommand.execute(
+                new CliEnvironment(Map.of(), directory),
+                output,
+                output,
+                "start",
+                "--config",
+                spec.config().toString());
+
+        assertThat(exitCode).isNotZero();
+        assertThat(said.toString()).contains("storge", "storage", "insecure");
+        assertPlain(said.toString());
     }
 }
