@@ -7,6 +7,7 @@ import dev.penstock.testcontainers.PenstockContainer;
 import dev.penstock.testkit.FreePorts;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Unpacks the archive outside the checkout, and runs {@code dev}, {@code start}, {@code demo} and client commands from it. */
+/** Unpacks the archive outside the checkout, and runs {@code dev}, {@code start} and client commands from it. {@link FirstHourIT} runs its demo. */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class ArchiveIT {
@@ -42,10 +43,10 @@ class ArchiveIT {
     private static Path unpacked;
 
     private final int httpPort = FreePorts.row(10);
-    private final int secondPort = httpPort + 3;
     private final int postgresPort = httpPort + 4;
     private final String databaseUrl = "postgresql://postgres@127.0.0.1:" + postgresPort + "/shop";
     private final String ports = " --http-port " + httpPort + " --pg-port " + postgresPort;
+    private final List<TestPostgres> usersServers = new ArrayList<>();
     private Path directory;
     private Shell shell;
 
@@ -70,9 +71,12 @@ class ArchiveIT {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
         try {
             shell.close();
+            for (TestPostgres postgres : usersServers) {
+                postgres.close();
+            }
         } finally {
             TWO_AT_ONCE.release();
         }
@@ -98,14 +102,19 @@ class ArchiveIT {
     }
 
     @Test
-    void shouldKeepAWebhookToThisMachineInTheDataDirectory() throws Exception {
+    void shouldLimitItsStreamAndKeepAWebhookInADirectoryOfItsOwn() throws Exception {
+        String options = ports + " --data-dir kept";
         try (TestEndpoint endpoint = new TestEndpoint()) {
-            Shell.Job first = dev(ports + " --data-dir kept");
+            Shell.Job first = dev(options);
             sql("create table notes (body text primary key)");
             shell.run("./penstock webhooks add app " + endpoint.url("/"));
+            assertThat(shell.run("exec ./penstock export")).contains("disk_share: 70");
             first.stop();
+            assertThat(shell.run(1, "exec ./penstock dev" + options + " --database-url " + databaseUrl))
+                    .contains("belongs to an embedded Postgres");
+            assertThat(shell.run(1, "exec ./penstock demo" + options)).contains("was not made by penstock demo");
 
-            dev(ports + " --data-dir kept");
+            dev(options);
             sql("insert into notes values ('hello')");
 
             await().atMost(Shell.TIMEOUT).until(() -> !endpoint.requests().isEmpty());
@@ -115,34 +124,36 @@ class ArchiveIT {
 
     @Test
     void shouldLeaveTheUsersDatabaseAsItWas() throws Exception {
-        // given: the first one only provides the database
-        dev(ports);
-        sql("create table notes (body text primary key); create table keyless (body text)");
-        String options = " --http-port " + secondPort + " --database-url " + databaseUrl;
+        // given
+        TestPostgres postgres = startUsersPostgres();
+        postgres.execute("create table notes (body text primary key); create table keyless (body text)");
+        String options = " --http-port " + httpPort + " --database-url " + postgres.url();
 
         // when
         String refusal = shell.run(1, "exec ./penstock dev" + options + " --table public.missing");
         Shell.Job dev = dev(options);
-        sql("insert into keyless values ('unseen'); insert into notes values ('hello')");
+        postgres.execute("insert into keyless values ('unseen'); insert into notes values ('hello')");
 
         // then
         assertThat(refusal).contains("public.missing").doesNotContain("is ready");
         assertThat(dev.output()).contains("public.keyless is not captured");
         assertThat(shell.run("exec " + FIRST_EVENT)).contains("hello");
         dev.stop();
-        sql("do $$ begin assert (select count(*) from pg_replication_slots, pg_publication) = 1; end $$");
+        assertThat(postgres.query(
+                        "select slot_name from pg_replication_slots union all select pubname from pg_publication"))
+                .isEmpty();
     }
 
     @Test
     void shouldCaptureTablesThatTheUserCreatedSinceTheLastRun() throws Exception {
-        dev(ports);
-        sql("create table early (id int primary key)");
-        String options = " --data-dir kept --http-port " + secondPort + " --database-url " + databaseUrl;
+        TestPostgres postgres = startUsersPostgres();
+        postgres.execute("create table early (id int primary key)");
+        String options = " --data-dir kept --http-port " + httpPort + " --database-url " + postgres.url();
         dev(options).stop();
-        sql("create table notes (body text primary key)");
+        postgres.execute("create table notes (body text primary key)");
 
         dev(options);
-        sql("insert into notes values ('hello')");
+        postgres.execute("insert into notes values ('hello')");
 
         assertThat(shell.run("exec " + FIRST_EVENT)).contains("hello");
     }
@@ -172,19 +183,6 @@ class ArchiveIT {
         await().atMost(Shell.TIMEOUT)
                 .until(() -> shell.succeeds("test -z \"$(find ../scratch -mindepth 1 ! -name embedded-pg)\""));
         assertThat(postgresPort).matches(FreePorts::isFree);
-    }
-
-    @Test
-    void shouldLimitItsStreamAndKeepItsDirectoryToItself() throws Exception {
-        String options = ports + " --data-dir kept";
-        Shell.Job dev = dev(options);
-        String exported = shell.run("exec ./penstock export");
-        dev.stop();
-
-        assertThat(exported).contains("disk_share: 70");
-        assertThat(shell.run(1, "exec ./penstock dev" + options + " --database-url " + databaseUrl))
-                .contains("belongs to an embedded Postgres");
-        assertThat(shell.run(1, "exec ./penstock demo" + options)).contains("was not made by penstock demo");
     }
 
     @Test
@@ -222,35 +220,29 @@ class ArchiveIT {
     /** The image's command and configuration with the container's variables, but without a container engine. */
     @Test
     void shouldRunASingleNodeFromTheEnvironmentOfAPenstockContainer() throws Exception {
-        dev(ports);
-        sql("create table notes (body text primary key); create table tags (id int primary key)");
+        TestPostgres postgres = startUsersPostgres();
+        postgres.execute("create table notes (body text primary key); create table tags (id int primary key)");
         PenstockContainer container = new PenstockContainer("penstock:" + Shell.VERSION)
-                .withSource(databaseUrl, "secret", "public.tags", "public.notes");
+                .withSource(postgres.url(), "secret", "public.tags", "public.notes");
         container.getEnvMap().forEach(shell::export);
         shell.export("PENSTOCK_NODE__DATA_DIR", directory.resolve("data"));
-        shell.export("PENSTOCK_HTTP__BIND", "127.0.0.1:" + secondPort);
-        shell.export("PENSTOCK_HTTP__ADVERTISE", "127.0.0.1:" + secondPort);
-        shell.export("PENSTOCK_RAFT__BIND", "127.0.0.1:" + (secondPort + 100));
-        shell.export("PENSTOCK_SOURCE__SLOT", "second");
-        shell.export("PENSTOCK_SOURCE__PUBLICATION", "second");
-        String url = "http://127.0.0.1:" + secondPort;
+        shell.export("PENSTOCK_HTTP__BIND", "127.0.0.1:" + httpPort);
+        shell.export("PENSTOCK_HTTP__ADVERTISE", "127.0.0.1:" + httpPort);
+        shell.export("PENSTOCK_RAFT__BIND", "127.0.0.1:" + (httpPort + 100));
+        String url = "http://127.0.0.1:" + httpPort;
 
         shell.start("exec ./penstock start --config deploy/single-node.yaml")
                 .awaitThat(() -> isOk(url + "/health/ready") && isOk(url + "/health/sources"));
-        sql("insert into notes values ('hello')");
+        postgres.execute("insert into notes values ('hello')");
 
         assertThat(shell.run("exec " + FIRST_EVENT + " --url " + url + " --token " + container.getToken()))
                 .contains("hello");
     }
 
-    @Test
-    void shouldRunTheDemo() throws Exception {
-        shell.export("PENSTOCK_JAVA_OPTS", "");
-        Shell.Job demo = shell.start("exec ./penstock demo" + ports);
-
-        demo.awaitThat(() -> demo.output().contains("ready in"));
-
-        assertThat(shell.run("exec " + FIRST_EVENT)).contains("insert");
+    /** It ends after the programs that read it. */
+    private TestPostgres startUsersPostgres() throws IOException {
+        usersServers.add(TestPostgres.started());
+        return usersServers.getLast();
     }
 
     private Shell.Job dev(String options) throws IOException {

@@ -117,10 +117,37 @@ class DemoCommandIT {
         }
     }
 
+    /** One story, because each start of the demo costs three nodes. */
     @Test
-    void shouldTellWhereEverythingIsAndEndInOrderOnSigterm() throws Exception {
-        ManagedProcess demo = demo("--no-load", "--info-file", info().toString());
-        awaitInfo(demo);
+    void shouldLeaveNothingRunningAfterSigkillOrSigtermAndGoOnFromItsDataDirectory() throws Exception {
+        String data = directory.resolve("data").toString();
+        ManagedProcess first = demo("--no-load", "--data-dir", data, "--info-file", info().toString());
+        awaitInfo(first);
+        assertTellsWhereEverythingIs();
+        List<Long> killed = pids();
+        String token = Files.readString(info()).replaceAll("(?s).*\"token\" : \"([^\"]+)\".*", "$1");
+
+        first.kill();
+
+        Awaitility.await().atMost(Duration.ofSeconds(15)).untilAsserted(() -> assertNothingIsLeft(killed));
+
+        ManagedProcess second = demo("--no-load", "--data-dir", data, "--info-file", info().toString());
+        awaitInfo(second);
+
+        assertThat(Files.readString(info())).contains("\"" + token + "\"");
+        ManagedProcess third = demo("--no-load", "--data-dir", data, "--http-port", "1", "--pg-port", "2");
+        assertThat(third.awaitExit(START)).isTrue();
+        assertThat(third.exitCode()).isNotZero();
+        assertAKilledNodeComesBack();
+        List<Long> stopped = pids();
+
+        second.terminate();
+
+        assertThat(second.awaitExit(Duration.ofSeconds(10))).isTrue();
+        assertNothingIsLeft(stopped);
+    }
+
+    private void assertTellsWhereEverythingIs() throws Exception {
         List<Long> pids = pids();
         assertThat(pids).hasSize(3).allMatch(DemoCommandIT::isAlive);
         // A recording that fails leaves an empty file, and nodes only start slower.
@@ -140,49 +167,39 @@ class DemoCommandIT {
                 DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + postgresPort + "/shop?user=postgres")) {
             assertThat(connection.isValid(5)).isTrue();
         }
+    }
 
-        // A killed node comes back, and the file says so.
+    private void assertAKilledNodeComesBack() throws Exception {
+        List<Long> pids = pids();
         new ProcessBuilder("kill", "-9", pids.get(1).toString()).start().waitFor();
         // How soon is not asked here, beside other tests; the failover scenario measures that.
         Awaitility.await().atMost(START).until(() -> !pids().get(1).equals(pids.get(1)));
         List<Long> after = pids();
         assertThat(after.get(0)).isEqualTo(pids.get(0));
         assertThat(isAlive(after.get(1))).isTrue();
-
-        demo.terminate();
-        assertThat(demo.awaitExit(Duration.ofSeconds(10))).isTrue();
-        assertThat(after).noneMatch(DemoCommandIT::isAlive);
-        assertThat(Ports.taken(ports)).isEmpty();
-        assertThat(info()).doesNotExist();
-        assertThat(directory.resolve("state/penstock/context.json")).doesNotExist();
-        assertThat(leftInTemp()).isEmpty();
     }
 
+    private void assertNothingIsLeft(List<Long> pids) throws IOException {
+        assertThat(pids).noneMatch(DemoCommandIT::isAlive);
+        assertThat(Ports.taken(ports)).isEmpty();
+        assertThat(leftInTemp()).isEmpty();
+        assertThat(info()).doesNotExist();
+        assertThat(directory.resolve("state/penstock/context.json")).doesNotExist();
+    }
+
+    /** It is stopped before it starts its nodes. */
     @Test
-    void shouldLeaveNothingRunningWhenItIsKilledAndGoOnFromItsDataDirectory() throws Exception {
-        Path data = directory.resolve("data");
-        ManagedProcess first = demo("--no-load", "--data-dir", data.toString(), "--info-file", info().toString());
-        awaitInfo(first);
-        List<Long> pids = pids();
-        String token = Files.readString(info()).replaceAll("(?s).*\"token\" : \"([^\"]+)\".*", "$1");
+    void shouldDeleteItsFilesOnSigtermIfItHasNoDataDirectory() throws Exception {
+        ManagedProcess demo = demo("--no-load");
+        Awaitility.await("the files of Postgres")
+                .atMost(START)
+                .until(() -> leftInTemp().stream()
+                        .anyMatch(scratch -> Files.exists(scratch.resolve("postgres/data/PG_VERSION"))));
 
-        first.kill();
+        demo.terminate();
 
-        Awaitility.await().atMost(Duration.ofSeconds(15)).untilAsserted(() -> {
-            assertThat(pids).noneMatch(DemoCommandIT::isAlive);
-            assertThat(Ports.taken(ports)).isEmpty();
-            assertThat(leftInTemp()).isEmpty();
-            assertThat(info()).doesNotExist();
-            assertThat(directory.resolve("state/penstock/context.json")).doesNotExist();
-        });
-
-        ManagedProcess second = demo("--no-load", "--data-dir", data.toString(), "--info-file", info().toString());
-        awaitInfo(second);
-
-        assertThat(Files.readString(info())).contains("\"" + token + "\"");
-        ManagedProcess third = demo("--no-load", "--data-dir", data.toString(), "--http-port", "1", "--pg-port", "2");
-        assertThat(third.awaitExit(START)).isTrue();
-        assertThat(third.exitCode()).isNotZero();
+        assertThat(demo.awaitExit(START)).isTrue();
+        Awaitility.await().untilAsserted(() -> assertThat(leftInTemp()).isEmpty());
     }
 
     @Test
