@@ -10,12 +10,12 @@ nodeFiles: [cluster.secret, http.crt, http.key, s3-secret]
 restore:
   target: ""
   backup: ""
-  paused: false
   extraArgs: []
 service:
   type: ClusterIP
   port: 7800
   annotations: {}
+clusterDomain: cluster.local
 serviceAccount:
   create:
   name: ""

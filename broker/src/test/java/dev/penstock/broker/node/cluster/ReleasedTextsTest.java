@@ -74,13 +74,11 @@ class ReleasedTextsTest {
     @Test
     void shouldReadTheReleasedStatusAndAlertsOfALeaderAndWriteThemUnchanged() throws IOException {
         Map<String, String> released =
-                KeyValueLines.decode(Files.readAllBytes(Path.of("src/test/resources/golden/status-de9ee5fe.txt")));
+                KeyValueLines.decode(Files.readAllBytes(Path.of("src/test/resources/golden/status-8da2b9e5.txt")));
 
         Map<String, String> written = new HashMap<>(StatusLines.write(StatusLines.read(released)));
         LeaderAlerts.read(released, 0).orElseThrow().write(written, 0);
 
-        // The release writes these three, but has the same facts from other lines when it reads.
-        released.keySet().removeAll(List.of("end", "chain", "unreachable_sources"));
         assertThat(written).containsAllEntriesOf(released);
     }
 
