@@ -151,17 +151,17 @@ class StoppedClusterCapture {
     }
 
     private void createConsumers(TestEndpoint endpoint) {
-        client.createGroup(group(WORKERS));
+        client.createGroup(group(WORKERS).inAnyOrder());
         client.createGroup(group(ORDERED).inOrder());
-        client.createGroup(group(STRICT).atMostDelivered(1));
+        client.createGroup(group(STRICT).inAnyOrder().atMostDelivered(1));
         client.webhooks()
                 .create(
-                        group(WEBHOOK),
+                        group(WEBHOOK).inAnyOrder(),
                         new Webhooks.Settings(endpoint.url("/"), null, null, null, null, null, Map.of(), null, null));
         String database = cluster.postgres().url("postgres", DESTINATION);
         client.sinks()
                 .create(
-                        group(SINK),
+                        group(SINK).accepting("missing_old_values"),
                         "postgres",
                         Map.of("database", database, "create_tables", true, "write_mode", "audit", "timeout", "10m"));
     }

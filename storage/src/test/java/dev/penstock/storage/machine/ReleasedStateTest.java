@@ -83,7 +83,8 @@ class ReleasedStateTest {
         "0070a35a, 7, 45",
         "0308c177, 8, 45",
         "96ef670a, 9, 45",
-        "de9ee5fe, 10, 48"
+        "de9ee5fe, 10, 48",
+        "8da2b9e5, 11, 52"
     })
     void shouldOpenWhatAReleaseStoredAndGoOnWithItsLog(String release, int level, int tables) throws IOException {
         unpack(release + "/state.zip");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.config.ConfigLoader;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.CliEnvironment;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,32 @@ class ReleasedBackupIT {
                     .noneMatch(event -> event.row().has("amount"))
                     .extracting(Event::action)
                     .containsExactly("insert", "insert", "update", "delete");
+        });
+    }
+
+    @Test
+    void shouldRestoreABackupWithAReplayALaterRetryAndAnUnclaimedMessage() throws Exception {
+        assertRestored("8da2b9e5", 11, client -> {
+            assertThat(receive(client, "again"))
+                    .as("the rest of the replay, without the first order, which was acknowledged")
+                    .filteredOn(event -> event.action().equals("insert"))
+                    .extracting(event -> event.row().path("id").asInt())
+                    .containsExactlyInAnyOrder(2, 3, 4);
+
+            client.retryNow("patient", OptionalLong.empty());
+            assertThat(client.receive("patient", ReceiveOptions.upTo(10)).messages())
+                    .as(
+                            "the order that has waited, whose delivery was not counted, and those that were never delivered")
+                    .extracting(message -> message.event().row().path("id") + " " + message.deliveryCount())
+                    .containsExactlyInAnyOrder("1 1", "3 1", "4 1");
+
+            ObjectNode file = JSON.createObjectNode();
+            file.putArray("queues").addObject().put("name", "letters").put("stream", "main");
+            client.resources().apply(file, false, false);
+            assertThat(receive(client, "letters"))
+                    .as("the message that was sent before its queue existed")
+                    .extracting(event -> event.row().path("content").asText())
+                    .containsExactly("invitation");
         });
     }
 
