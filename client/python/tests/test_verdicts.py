@@ -19,7 +19,7 @@ def caused_by(cause: BaseException) -> Exception:
 
 
 class VerdictsTest(unittest.TestCase):
-    def raised(self, error: Exception, *, is_upgraded: bool) -> tuple[dict[str, Any], list[BaseException]]:
+    def raised(self, error: Exception, *, takes_verdicts: bool) -> tuple[dict[str, Any], list[BaseException]]:
         """Has a handler raise it for the first of two changes of a row. Returns the accepted requests and failures."""
         stop = threading.Event()
         requests: dict[str, Any] = {}
@@ -38,13 +38,13 @@ class VerdictsTest(unittest.TestCase):
                     messages = waiting.copy()
                     waiting.clear()
                     self.respond(200, {"messages": messages})
-                elif is_upgraded or verb in ("nack", "release"):
+                elif takes_verdicts or verb in ("nack", "release"):
                     requests[verb] = body
                     if len(requests) == 2:
                         stop.set()
                     self.respond(200, {"results": [{"ok": True}]})
                 else:
-                    self.respond(409, {"code": "UPGRADE_UNFINISHED"})
+                    self.respond(400, {"code": "INVALID_REQUEST"})
 
             def respond(self, status: int, body: object) -> None:
                 content = json.dumps(body).encode()
@@ -71,17 +71,17 @@ class VerdictsTest(unittest.TestCase):
     def test_should_reject_with_the_reason_of_a_cause(self) -> None:
         error = caused_by(Reject("no such customer"))
 
-        outcome = self.raised(error, is_upgraded=True)
+        outcome = self.raised(error, takes_verdicts=True)
 
         self.assertEqual(outcome, ({"reject": {"receipts": ["a"], "error": "no such customer"}}, [error]))
 
     def test_should_retry_later_without_a_failure(self) -> None:
-        outcome = self.raised(RetryLater(timedelta(minutes=1), "busy"), is_upgraded=True)
+        outcome = self.raised(RetryLater(timedelta(minutes=1), "busy"), takes_verdicts=True)
 
         self.assertEqual(outcome, ({"retry-later": {"receipts": ["a"], "delay": 60, "error": "busy"}}, []))
 
     def test_should_report_an_ordinary_failure_if_the_cluster_refuses_a_verdict(self) -> None:
-        requests, _ = self.raised(RetryLater(60), is_upgraded=False)
+        requests, _ = self.raised(RetryLater(60), takes_verdicts=False)
 
         self.assertEqual(requests, {"nack": {"receipts": ["a"], "delay": 60, "error": "RetryLater"}})
 

@@ -5,7 +5,7 @@ import {failureOf} from '../src/verdicts.js';
 import {json, problem, serve} from './server.js';
 
 /** Has a handler throw each of the errors for one message. Returns the requests that a node has accepted, and what `onError` got. */
-async function thrown(context: TestContext, errors: Error[], isUpgraded: boolean): Promise<{requests: string[]; told: unknown[]}> {
+async function thrown(context: TestContext, errors: Error[], takesVerdicts: boolean): Promise<{requests: string[]; told: unknown[]}> {
     const stop = new AbortController();
     const requests: string[] = [];
     const told: unknown[] = [];
@@ -16,8 +16,8 @@ async function thrown(context: TestContext, errors: Error[], isUpgraded: boolean
             json(response, {name: 'work', visibility_timeout: '3600s', ordering: 'none'});
         } else if (request === 'receive' && delivered < errors.length) {
             json(response, {messages: [{receipt: String(delivered++), delivery_count: 3, first_delivered_at: '2026-11-21T10:00:01Z', event: {}}]});
-        } else if (request !== 'receive' && request !== 'nack' && !isUpgraded) {
-            problem(response, 409, 'UPGRADE_UNFINISHED');
+        } else if (request !== 'receive' && request !== 'nack' && !takesVerdicts) {
+            problem(response, 400, 'INVALID_REQUEST');
         } else if (request !== 'receive') {
             json(response, {results: [{ok: true}]});
             if (requests.push([request, body.delay ?? '-', body.error].map(String).join(' ')) === errors.length) {
