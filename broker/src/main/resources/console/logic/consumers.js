@@ -11,7 +11,7 @@ const KINDS = {group: 'Pull', queue: 'Queue', pulse: 'Pulse stream', webhook: 'W
 const kindOf = ({kind, queue, delivery}) => KINDS[kind ?? (queue ? 'queue' : delivery) ?? ''] ?? 'Pull';
 
 /**
- * The leader of a cluster that is being upgraded may name no abilities. Everything is then offered, and the leader refuses what it must.
+ * While the abilities are not known, everything is offered, and the leader refuses what it must.
  * @param {{abilities?: Api.Ability[]} | undefined} consumer a group, a sink or a type of sink @param {Api.Ability} ability
  */
 export const can = (consumer, ability) => consumer?.abilities?.includes(ability) ?? true;

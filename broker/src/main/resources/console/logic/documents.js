@@ -39,10 +39,10 @@ export const treeOf = (root, ticked) => ({
         .map(({entry, columns}) => (columns.length > 0 ? `${entry} (${columns.map(quoted).join(', ')})` : entry)),
 });
 
-/** Who misses a timer or documents when they are deleted. @param {string[]} [readers] a leader of an earlier version names none */
+/** Who misses a timer or documents when they are deleted. @param {string[]} [readers] */
 export function readersText(readers) {
     if (!readers?.length) {
-        return readers ? 'No group or destination reads them.' : 'Their readers get nothing more.';
+        return 'No group or destination reads them.';
     }
     return `They are read by ${listed(readers, 20)}, which ${readers.length === 1 ? 'gets' : 'get'} no more.`;
 }

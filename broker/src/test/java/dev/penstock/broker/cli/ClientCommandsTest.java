@@ -261,10 +261,10 @@ public class ClientCommandsTest extends OnFakeApi {
 
         assertThat(api.asked())
                 .contains(
-                        "PATCH /v1/groups/workers {\"visibility_timeout\":\"60s\",\"filter\":{\"tables\":[\"a.b\"],\"actions\":[],\"where\":\"\"}}",
+                        "PATCH /v1/groups/workers {\"visibility_timeout\":\"60s\",\"filter\":{\"tables\":[\"a.b\"]}}",
                         "PATCH /v1/groups/workers {\"filter\":{\"tables\":[],\"actions\":[],\"where\":\"\"}}",
                         "PATCH /v1/groups/workers {\"max_deliveries\":3,\"dead_letter_group\":\"dead\",\"mode\":\"rows\","
-                                + "\"retention\":\"hold\",\"filter\":{\"tables\":[],\"actions\":[],\"where\":\"record.a > 1\"}}",
+                                + "\"retention\":\"hold\",\"filter\":{\"where\":\"record.a > 1\"}}",
                         "POST /v1/groups/workers/pause {}",
                         "POST /v1/groups/workers/resume {}");
         assertThat(run("groups", "update", "workers").exitCode()).isEqualTo(2);

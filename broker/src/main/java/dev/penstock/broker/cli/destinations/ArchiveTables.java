@@ -3,7 +3,6 @@ package dev.penstock.broker.cli.destinations;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.TextTable;
-import dev.penstock.client.PenstockException;
 import java.io.PrintWriter;
 
 /** Prints from when an archive can show each table as it was. Stateless. */
@@ -12,15 +11,7 @@ final class ArchiveTables {
     private ArchiveTables() {}
 
     static void show(Session session, String archive) {
-        JsonNode shown;
-        try {
-            shown = session.client().sinks().tables(archive);
-        } catch (PenstockException e) {
-            if (e.code().equals("NOT_FOUND")) {
-                return; // The leader has a version without this route.
-            }
-            throw e;
-        }
+        JsonNode shown = session.client().sinks().tables(archive);
         PrintWriter out = session.out();
         TextTable table = new TextTable("table", "--as-of from", "last backfill", "next backfill");
         for (JsonNode one : shown.path("tables")) {

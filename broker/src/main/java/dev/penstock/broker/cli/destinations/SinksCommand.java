@@ -10,13 +10,11 @@ import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.groups.FilterChangeOptions;
 import dev.penstock.broker.cli.groups.ReviewedUpdate;
-import dev.penstock.client.GroupInfo;
 import dev.penstock.client.Sinks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,7 +78,7 @@ public final class SinksCommand extends ParentCommand {
         @Override
         public void run() {
             ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, name);
-            Map<String, @Nullable Object> changes = changes(reviewed::present);
+            Map<String, @Nullable Object> changes = changes();
             if (changes.isEmpty()) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "nothing to change was given", "see: penstock sinks update --help");
@@ -98,8 +96,7 @@ public final class SinksCommand extends ParentCommand {
 
         @Override
         public Integer call() {
-            return print(
-                    session, sinks().test(name, changes(() -> session.client().group(name))));
+            return print(session, sinks().test(name, changes()));
         }
 
         /** Returns the exit code. */
@@ -178,9 +175,9 @@ public final class SinksCommand extends ParentCommand {
                 description = "Setting that returns to its default, such as password; may be repeated.")
         private List<String> unset = List.of();
 
-        final Map<String, @Nullable Object> changes(Supplier<GroupInfo> present) {
+        final Map<String, @Nullable Object> changes() {
             Map<String, @Nullable Object> changes =
-                    new LinkedHashMap<>(filter.addTo(settings.update(), present).toJson());
+                    new LinkedHashMap<>(filter.addTo(settings.update()).toJson());
             for (String setting : unset) {
                 String member = setting.replace('-', '_');
                 if (changes.get(member) != null) {

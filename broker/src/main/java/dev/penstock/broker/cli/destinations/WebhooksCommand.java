@@ -164,8 +164,7 @@ public final class WebhooksCommand extends ParentCommand {
                 throw new CommandFailed(ExitCode.USAGE, "no node of Penstock responds at --url", WHICH_URL);
             }
             ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, name);
-            Map<String, Object> further =
-                    filter.addTo(generated, reviewed::present).toJson();
+            Map<String, Object> further = filter.addTo(generated).toJson();
             show(
                     session,
                     reviewed.send(further, () -> session.client().webhooks().update(name, settings, further)));

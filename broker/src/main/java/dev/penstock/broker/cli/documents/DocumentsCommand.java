@@ -12,6 +12,7 @@ import dev.penstock.client.Documents.Definition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -200,10 +201,10 @@ public final class DocumentsCommand extends ParentCommand {
         }
     }
 
-    /** @param names null if the cluster is too old to tell them */
+    /** @param names as a description of one definition has them */
     static String readersOf(String table, @Nullable List<String> names) {
-        return "the readers of " + table
-                + (names == null ? "" : " (" + (names.isEmpty() ? "none at present" : String.join(", ", names)) + ")");
+        return "the readers of " + table + " ("
+                + (Objects.requireNonNull(names).isEmpty() ? "none at present" : String.join(", ", names)) + ")";
     }
 
     @Command(

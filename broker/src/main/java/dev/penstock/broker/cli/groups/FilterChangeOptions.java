@@ -2,10 +2,9 @@ package dev.penstock.broker.cli.groups;
 
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
-import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupUpdate;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -60,27 +59,29 @@ public final class FilterChangeOptions {
         return changesParts() || noFilter;
     }
 
-    /** @param present the group; it is asked for only if the options change parts of its filter */
-    public GroupUpdate addTo(GroupUpdate update, Supplier<GroupInfo> present) {
+    public GroupUpdate addTo(GroupUpdate update) {
         if (noFilter && changesParts()) {
             throw new CommandFailed(
                     ExitCode.USAGE, "--no-filter and a filter exclude each other", "give one of the two");
         }
-        if (!changesParts()) {
-            return noFilter ? update.filteredBy(List.of(), List.of(), null) : update;
+        if (noFilter) {
+            return update.filteredBy(List.of(), List.of(), null);
         }
-        // It names all parts, because a leader of the release before this one would remove the others.
-        GroupInfo group = present.get();
-        String condition = part(Part.where, newWhere == null ? null : newWhere.strip(), group.where(), "");
-        return update.filteredBy(
-                part(Part.tables, newTables, group.tables(), List.of()),
-                part(Part.actions, newActions, group.actions(), List.of()),
-                condition.isEmpty() ? null : condition);
+        GroupUpdate tables = part(Part.tables, newTables, List.<String>of())
+                .map(update::ofTables)
+                .orElse(update);
+        GroupUpdate actions = part(Part.actions, newActions, List.<String>of())
+                .map(tables::ofActions)
+                .orElse(tables);
+        return part(Part.where, newWhere == null ? null : newWhere.strip(), "")
+                .map(actions::matching)
+                .orElse(actions);
     }
 
-    private <T> T part(Part part, @Nullable T given, T present, T none) {
+    /** Returns the new value of a part, or nothing if it stays. */
+    private <T> Optional<T> part(Part part, @Nullable T given, T none) {
         if (given == null) {
-            return cleared.contains(part) ? none : present;
+            return cleared.contains(part) ? Optional.of(none) : Optional.empty();
         }
         if (cleared.contains(part)) {
             throw new CommandFailed(
@@ -93,7 +94,7 @@ public final class FilterChangeOptions {
             throw new CommandFailed(
                     ExitCode.USAGE, "expected a value for " + part.option, "to remove this part, give --clear " + part);
         }
-        return given;
+        return Optional.of(given);
     }
 
     private boolean changesParts() {

@@ -102,7 +102,7 @@ final class GroupChangeCommands {
         public void run() {
             ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, group);
             GroupUpdate update = filter.addTo(
-                    transform.with(settings, () -> reviewed.present().transform()), reviewed::present);
+                    transform.with(settings, () -> reviewed.present().transform()));
             if (update.isNone()) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "nothing to change was given", "see: penstock groups update --help");

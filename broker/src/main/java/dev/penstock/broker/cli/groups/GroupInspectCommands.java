@@ -97,11 +97,11 @@ final class GroupInspectCommands {
             }
         }
 
-        /** The leader of a cluster that is being upgraded may name no abilities, and then every row is shown. */
         private static boolean can(GroupInfo group, Ability ability) {
-            JsonNode all = group.json().path("abilities");
-            return all.isMissingNode()
-                    || all.valueStream().anyMatch(one -> one.asText().equals(ability.word()));
+            return group.json()
+                    .path("abilities")
+                    .valueStream()
+                    .anyMatch(one -> one.asText().equals(ability.word()));
         }
 
         private static String where(GroupInfo group) {

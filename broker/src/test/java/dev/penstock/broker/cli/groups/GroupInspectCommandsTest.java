@@ -29,6 +29,7 @@ class GroupInspectCommandsTest extends OnFakeApi {
                         + "\"backlog\":12,\"in_flight\":3,\"delayed\":1,\"ready\":2,\"parked\":5,\"dead_letters\":8,"
                         + "\"max_deliveries\":5,\"dying\":1,\"dead_letter_group\":\"buried\","
                         + "\"retention\":\"hold\",\"lost_at_most\":7,\"oldest_dead_letter\":\"2026-11-21T10:00:00Z\","
+                        + "\"abilities\":[\"filter\",\"dead_letters\"],"
                         + "\"delivery\":\"pull\",\"filter_failures\":6,\"oldest_unsettled_age\":3.25}");
 
         assertThat(run("groups", "show", "workers").out()).isEqualTo("""
