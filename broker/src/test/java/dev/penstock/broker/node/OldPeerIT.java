@@ -62,7 +62,7 @@ class OldPeerIT {
         assertThatThrownBy(() -> cluster.start(0))
                 .cause()
                 .isInstanceOf(StartRefused.class)
-                .hasMessageContainingAll("n1 cannot run beside n2", "install 0.7.0", "stop all nodes");
+                .hasMessageContainingAll("n1 cannot run beside n2", "install 0.8.0", "stop all nodes");
         assertThat(state).as("the state, which RocksDB has not written").hasContent(manifest);
     }
 

@@ -43,7 +43,6 @@ final class MigrationWatch {
     private final Interval pace = new Interval();
 
     private Set<Integer> lastAsked = Set.of();
-    private int lastFeatureLevel;
     private boolean isUpToDate;
     private boolean wasRequested;
 
@@ -110,10 +109,7 @@ final class MigrationWatch {
         wasRequested |= requests.areServed();
         Set<Integer> asked = versions.oids();
         // A table that has come and gone since the last look has a version, but leaves the catalog as it was.
-        // At a higher feature level a version tells more.
-        int featureLevel = log.featureLevel();
-        boolean onlyIfAltered = isUpToDate && lastAsked.containsAll(asked) && featureLevel == lastFeatureLevel;
-        lastFeatureLevel = featureLevel;
+        boolean onlyIfAltered = isUpToDate && lastAsked.containsAll(asked);
         lastAsked = asked;
         isUpToDate = true;
         reading.ask(() -> probe.tables(asked, onlyIfAltered).map(view -> new Look(view, asked)));

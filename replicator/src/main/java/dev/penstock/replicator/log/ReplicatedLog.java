@@ -168,9 +168,6 @@ public interface ReplicatedLog {
     /** True while a restored log may be storing again what a lost cluster had at the same offsets. */
     boolean retraces();
 
-    /** Returns the feature level of the cluster, which only rises. */
-    int featureLevel();
-
     /** The lost cluster has stored those events at this feature level, or at a higher one. */
     int restoredAtLevel();
 

@@ -38,7 +38,7 @@ final class DerivedTables {
                         || !was.key().equals(plan.root().key()));
     }
 
-    Migration compare(DocumentPlan plan, int number, Lsn lsn, long micros, boolean mayLeaveOutOfOrder) {
+    Migration compare(DocumentPlan plan, int number, Lsn lsn, long micros) {
         Map<Integer, Long> joined = plan.tables().stream()
                 .filter(table -> !table.isRoot())
                 .collect(Collectors.toMap(JoinedTable::index, table -> Integer.toUnsignedLong(table.oid())));
@@ -62,12 +62,7 @@ final class DerivedTables {
                         plan.columns().stream().map(TableColumn::name).toList(),
                         0,
                         replaces,
-                        TableOrigin.derived(
-                                lsn,
-                                micros,
-                                rootOf(plan),
-                                joined,
-                                mayLeaveOutOfOrder ? plan.leftOutOfOrder() : List.of())));
+                        TableOrigin.derived(lsn, micros, rootOf(plan), joined, plan.leftOutOfOrder())));
     }
 
     private static long rootOf(DocumentPlan plan) {

@@ -3,7 +3,6 @@ package dev.penstock.replicator.versions;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.TableShape;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
@@ -34,7 +33,6 @@ final class KnownTables {
     }
 
     private final String systemId;
-    private final Predicate<Feature> isSupported;
     private final Map<Integer, TableVersion> current = new TreeMap<>();
 
     /** The newest preview of each table. */
@@ -55,9 +53,7 @@ final class KnownTables {
 
     private int lastNumber;
 
-    /** @param isSupported tells what the cluster can store in a version */
-    KnownTables(String systemId, StreamTables stored, Predicate<Feature> isSupported) {
-        this.isSupported = isSupported;
+    KnownTables(String systemId, StreamTables stored) {
         this.systemId = systemId;
         stored.all().forEach(one -> add(one.version()));
     }
@@ -135,14 +131,13 @@ final class KnownTables {
                                 last,
                                 lastNumber + 1,
                                 catalog,
-                                truncatedBy.getOrDefault(seen.relation().oid(), 0),
-                                isSupported)
+                                truncatedBy.getOrDefault(seen.relation().oid(), 0))
                         .make(tableId, replaces));
     }
 
     /** The same for a table of documents. */
     Migration compare(DocumentPlan plan, Lsn lsn, long micros) {
-        return derived.compare(plan, lastNumber + 1, lsn, micros, isSupported.test(Feature.COARSE_ORDER));
+        return derived.compare(plan, lastNumber + 1, lsn, micros);
     }
 
     /** Returns a preview of the table if the catalog has names for it that no version has yet. */

@@ -6,7 +6,6 @@ import dev.penstock.replicator.feed.TableShape.Attribute;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.versions.ColumnIdentities.Identity;
 import dev.penstock.storage.model.ColumnType;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableColumn.OldRows;
@@ -18,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Makes a table's version of a sighting and of its last version. Pure. */
@@ -38,17 +36,9 @@ final class NextVersion {
 
     private final TableOrigin lastOrigin;
     private final TableOrigin.Terms terms;
-    private final Predicate<Feature> isSupported;
 
     /** @param truncatedBy the transaction of the last truncate that the stream has sent for the table, or 0 */
-    NextVersion(
-            Sighting seen,
-            Optional<TableVersion> last,
-            int number,
-            long catalog,
-            int truncatedBy,
-            Predicate<Feature> isSupported) {
-        this.isSupported = isSupported;
+    NextVersion(Sighting seen, Optional<TableVersion> last, int number, long catalog, int truncatedBy) {
         this.truncatedBy = truncatedBy;
         this.seen = seen;
         this.last = last;
@@ -56,8 +46,7 @@ final class NextVersion {
         this.catalog = catalog;
         this.comparable = last.filter(version -> version.origin().catalog() == catalog);
         this.lastOrigin = comparable.map(TableVersion::origin).orElse(TableOrigin.NONE);
-        this.terms = seen.terms(lastOrigin.terms())
-                .withTraits(isSupported.test(Feature.TABLE_TRAITS) ? Traits.of(seen, comparable) : Set.of());
+        this.terms = seen.terms(lastOrigin.terms()).withTraits(Traits.of(seen, comparable));
     }
 
     static TableVersion dropped(TableVersion last, int number, Lsn lsn, long micros) {
@@ -154,7 +143,7 @@ final class NextVersion {
                 replaces,
                 origin(identities, idBase, settled, terms));
         List<String> leftOut = leftOutOfOrder(version, identities);
-        return leftOut.isEmpty() || !isSupported.test(Feature.COARSE_ORDER)
+        return leftOut.isEmpty()
                 ? version
                 : copy(
                         version,

@@ -58,7 +58,7 @@ public final class TableVersions {
     public TableVersions(ReplicatedLog log, SourceSession session, BatchAssembler batches, String systemId) {
         this.session = session;
         this.batches = batches;
-        this.known = new KnownTables(systemId, log.tables(), feature -> feature.isIn(log.featureLevel()));
+        this.known = new KnownTables(systemId, log.tables());
     }
 
     /** Returns the number of the newest version that was made, which the log may not have yet. */

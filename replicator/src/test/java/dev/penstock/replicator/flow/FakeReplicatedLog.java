@@ -148,13 +148,6 @@ class FakeReplicatedLog implements ReplicatedLog {
     /** The group that takes backfills of tables without a key. */
     volatile OptionalInt copy = OptionalInt.empty();
 
-    volatile int featureLevel = Feature.LATEST_LEVEL;
-
-    @Override
-    public int featureLevel() {
-        return featureLevel;
-    }
-
     @Override
     public int restoredAtLevel() {
         return restoredAtLevel;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
@@ -53,17 +52,14 @@ class MigrationCasesIT extends PostgresTestBase {
     }
 
     @Test
-    void shouldLeaveKeysWithSeveralSpellingsOutOfTheOrderOnceTheClusterCanStoreThat() throws SQLException {
-        source.log.featureLevel = Feature.COARSE_ORDER.level() - 1;
+    void shouldLeaveKeysWithSeveralSpellingsOutOfTheOrder() throws SQLException {
         begin(
                 "create collation nocase (provider = icu, locale = 'und-u-ks-level2', deterministic = false)",
                 "create type pair as (a numeric, b int)",
                 "create table t (shop int, name text collate nocase, n numeric, primary key (shop, name, n))",
                 "create table arrays (a int[], b interval[], c pair, primary key (a, b, c))",
                 "create table plain (a text[], b numeric[], c interval, note text collate nocase, primary key (a, b, c))");
-        assertThat(latest("t").leftOutOfOrder()).isEmpty();
 
-        source.log.featureLevel = Feature.COARSE_ORDER.level();
         source.sql(
                 "insert into t values (1, 'Ann', 1)",
                 "insert into arrays values ('{}', '{}', '(1,1)')",
@@ -78,13 +74,10 @@ class MigrationCasesIT extends PostgresTestBase {
     }
 
     @Test
-    void shouldStoreTraitsOnceTheClusterCanAndTellThatANewPartitionIsEmpty() throws SQLException {
-        source.log.featureLevel = Feature.TABLE_TRAITS.level() - 1;
+    void shouldStoreTraitsAndTellThatANewPartitionIsEmpty() throws SQLException {
         source.sql("create table whole (id int primary key) partition by list (id)");
         begin("create table one partition of whole for values in (1)");
-        assertThat(latest("one").origin().terms().traits()).isEmpty();
 
-        source.log.featureLevel = Feature.TABLE_TRAITS.level();
         awaitCatalog(() -> latest("one").has(TableTrait.WHOLE_ROOT));
         source.sql("create table two partition of whole for values in (2)");
         awaitCatalog(() -> source.log.tables().latest().size() == 2);

@@ -72,7 +72,7 @@ class ColumnSimulationTest {
 
     @Test
     void shouldDoubtWhenNamesAreUsedAgainByAMigrationThatBeganAfterTheWriter() {
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY, feature -> true);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
         TableShape before = shape(List.of(attribute(1, "note", 1), attribute(2, "secret", 1)));
         TableVersion first = known.compare(Sighting.inCatalog(before, view(before, 1, 1), Lsn.ZERO))
                 .after();
@@ -88,7 +88,7 @@ class ColumnSimulationTest {
 
     @Test
     void shouldKeepIdentitiesByNameAfterADumpAndRestore() {
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY, feature -> true);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
         TableShape before = shape(List.of(attribute(1, "", 1), attribute(2, "a", 1), attribute(3, "b", 1)));
         known.add(known.compare(Sighting.inCatalog(before, view(before, 1, 1), Lsn.ZERO))
                 .after());
@@ -118,7 +118,7 @@ class ColumnSimulationTest {
     /** @param lags whether the catalog can be ahead, also because rows and migrations share transactions */
     private static List<Truth> run(Random random, boolean drops, boolean lags) {
         List<Moment> moments = moments(random, drops, lags);
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY, feature -> true);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
         Set<Truth> columns = new HashSet<>();
         int ahead = 0;
         for (int i = 0; i < moments.size(); i++) {

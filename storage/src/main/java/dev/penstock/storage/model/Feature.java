@@ -67,16 +67,10 @@ public enum Feature {
     KEPT_JOBS(
             11,
             "Unclaimed messages (`35`), the retention 0 of a queue, and dead letters for messages that still fail at the end of a queue's retention."),
-    CLAIMED_TARGETS(11, "The flag of an archive that has claimed its target (`31`)."),
-    COARSE_ORDER(11, "The columns of a key that the version of a table leaves out of the order."),
-    TABLE_TRAITS(11, "The traits in the version of a table, which say whether its events tell all its rows."),
     KEPT_OVERLAP(11, "A `PutKey` with the stored secret changes only the scopes, and keeps the previous secret."),
     OPEN_ATTEMPTS(11, "Receive attempts that are stored only until their client uses a receipt (`36`)."),
-    WEBHOOK_TAKEOVER(11, "A new leader releases the leases of webhooks, because a former one begins no more requests."),
     ARCHIVE_ANSWERS(11, "The setting `backfill_every` of archives, and the record of what they can answer (`31`)."),
     SKIPPED_LATE_ROWS(11, "The setting `late_rows` of timers."),
-    STRICT_SINKS(
-            11, "The mark of a sink that holds at an event which its queue or topic cannot follow (its field 51)."),
     GIVEN_UP_TRUNCATES(11, "The mark of an ordered group that gives up a truncate which keeps failing (`05`)."),
     REPLAYS(11, "Replays (`37`, `38`), their messages (`07`), and the mark of their dead letters (`14`)."),
     RETRY_LATER(11, "Messages that wait at the request of their consumer, and whose delivery does not count.");
@@ -89,7 +83,7 @@ public enum Feature {
      * The level of the newest release. This program serves no cluster below it, so only the state machine and the readers of stored data
      * know lower levels. A leader that finds a lower one raises it first.
      */
-    public static final int LOWEST_SERVED_LEVEL = 10;
+    public static final int LOWEST_SERVED_LEVEL = 11;
 
     private final int level;
     private final String description;

@@ -42,11 +42,6 @@ public record QueueConfig(int maxMessageBytes, long retentionMillis, boolean con
         return new QueueConfig(maxMessageBytes, millis, contentBasedDeduplication);
     }
 
-    /** Returns these settings as a cluster of this feature level can store them. */
-    public QueueConfig atLevel(int featureLevel) {
-        return Feature.KEPT_JOBS.isIn(featureLevel) ? this : withRetention(periodMillis());
-    }
-
     /** Returns the retention that users see. */
     public long periodMillis() {
         return retentionMillis == NO_RETENTION ? DEFAULT_RETENTION_MILLIS : retentionMillis;

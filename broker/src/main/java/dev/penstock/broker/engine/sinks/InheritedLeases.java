@@ -4,7 +4,6 @@ import dev.penstock.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.List;
@@ -28,8 +27,7 @@ record InheritedLeases(SinkParts parts, String group, long term, long lastIndex)
     /** Must be called before the first receive of the term. Returns the last index of an inherited lease. */
     static long releaseSoon(SinkParts parts, String group, long term) {
         try (MachineView view = parts.state().openView()) {
-            if (view.supports(Feature.WEBHOOK_TAKEOVER)
-                    && view.group(group).filter(found -> found.leased() > 0).isPresent()) {
+            if (view.group(group).filter(found -> found.leased() > 0).isPresent()) {
                 parts.schedule(
                         group, new InheritedLeases(parts, group, term, view.appliedIndex())::release, WAIT_MILLIS);
             }

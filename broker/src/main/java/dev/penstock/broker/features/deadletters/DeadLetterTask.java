@@ -17,7 +17,6 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventBatch;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.SourcePosition;
@@ -169,10 +168,6 @@ public final class DeadLetterTask implements LeaderTask {
             if (!ofGroup || (!dead.isEmpty() && nanoTime.getAsLong() - until >= 0)) {
                 break;
             }
-            Optional<String> rejection = view.deadLetters().rejection(row);
-            if (rejection.isPresent() && awaitsUpgrade(view, group, rejection.get())) {
-                continue;
-            }
             long offset = ReplayedOffset.event(row.offset());
             if (batch == null || offset < batch.baseOffset() || offset >= batch.endOffset()) {
                 batch = LogBatch.read(view, view.replays().streamOf(group, row.offset()), offset)
@@ -186,10 +181,7 @@ public final class DeadLetterTask implements LeaderTask {
                 continue;
             }
             GroupEvent event = new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset);
-            String reason = rejection.orElseGet(() -> reasonOfExpiry(filter, event));
-            if (awaitsUpgrade(view, group, reason)) {
-                continue;
-            }
+            String reason = view.deadLetters().rejection(row).orElseGet(() -> reasonOfExpiry(filter, event));
             byte[] payload =
                     payload(removals.map(found -> found.delivered(event)).orElse(event));
             if (!dead.isEmpty() && bytes + payload.length > MAX_COMMAND_BYTES) {
@@ -207,13 +199,6 @@ public final class DeadLetterTask implements LeaderTask {
                 .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)
                 .isPresent();
         return fails ? DeadLetter.FILTER_FAILED : DeadLetter.MAX_DELIVERIES;
-    }
-
-    /** Below its feature level, the dead letter would go to the consumers of the dead-letter group. */
-    private static boolean awaitsUpgrade(MachineView view, GroupState group, String reason) {
-        return reason.equals(DeadLetter.FILTER_FAILED)
-                && !group.config().deadLetterGroup().isEmpty()
-                && !Feature.FILTER_FAILURES.isIn(view.featureLevel());
     }
 
     /** The event as a batch of its own. A removal is stored as its delete, because a group with another filter may get it. */

@@ -13,7 +13,6 @@ import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredForm;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.TaggedFields;
@@ -55,7 +54,7 @@ record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implem
                 : SinkFields.originating(origin(sink.stream()))
                         .changedBy(SinkFields.belongingTo(cluster))
                         .changedBy(SinkFields.GUARD)
-                        .changedBy(strictness());
+                        .changedBy(SinkFields.STRICT);
         TaggedFields fields =
                 shared(sink.name(), sink.values(), stored).followedBy(SinkFields.storing(type.name(), own));
         return new Write(fields.followedBy(recorded), GroupParts.NONE, false);
@@ -75,12 +74,6 @@ record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implem
             }
         }
         return new Write(fields, GroupParts.NONE, true);
-    }
-
-    private TaggedFields strictness() {
-        try (MachineView view = state.openView()) {
-            return Feature.STRICT_SINKS.isIn(view.featureLevel()) ? SinkFields.STRICT : TaggedFields.NONE;
-        }
     }
 
     private TaggedFields own(String name, SettingValues values, GroupConfig stored) {

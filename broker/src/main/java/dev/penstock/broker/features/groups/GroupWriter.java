@@ -98,7 +98,7 @@ public final class GroupWriter {
         Supplier<CompletableFuture<Created>> creation = () -> {
             GroupCommand.CreateGroup create;
             try {
-                create = checked(name, stream, start, storable(config));
+                create = checked(name, stream, start, config);
             } catch (IllegalArgumentException e) {
                 return CompletableFuture.failedFuture(invalid(e));
             } catch (Refused e) {
@@ -139,16 +139,6 @@ public final class GroupWriter {
             return new GroupCommand.CreateGroup(
                     name, of.id(), view.group(name).isEmpty() ? positions.resolved(view, of, start) : stored, admitted);
         }
-    }
-
-    /** During an upgrade, a queue without a retention gets that of SQS. */
-    private GroupConfig storable(GroupConfig config) {
-        return config.queue()
-                .map(queue -> new GroupChange.Builder()
-                        .queue(queue.atLevel(state.featureLevel()))
-                        .build()
-                        .applyTo(config))
-                .orElse(config);
     }
 
     private CompletableFuture<Created> execute(String name, Command create) {

@@ -11,7 +11,6 @@ import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ApiKeyState;
-import dev.penstock.storage.model.Feature;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -111,7 +110,7 @@ public final class KeyService {
         if (key == null || listed(key).previousMillis() == 0 || isSecret(id, key.previousSecret(), secret)) {
             return;
         }
-        if (!isSecret(id, key.secret(), secret) || !Feature.KEPT_OVERLAP.isIn(state.featureLevel())) {
+        if (!isSecret(id, key.secret(), secret)) {
             throw new Refused(
                     ErrorCode.KEY_CHANGED,
                     "this change would end the old secret of the key '" + id

@@ -16,7 +16,7 @@ import java.util.function.IntSupplier;
 record PeerVersions(String nodeId, IntSupplier appliedLevel, List<Introduction> answers) {
 
     /** The release that has {@link Feature#LOWEST_SERVED_LEVEL}. */
-    private static final String OLDEST_PEER = "0.7.0";
+    private static final String OLDEST_PEER = "0.8.0";
 
     Optional<StartRefused> refusal() {
         List<String> old = answers.stream()

@@ -108,11 +108,6 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
-    public int featureLevel() {
-        return state.featureLevel();
-    }
-
-    @Override
     public int restoredAtLevel() {
         return state.restoredAtLevel();
     }

@@ -193,7 +193,7 @@ public final class SourceSetups {
         SettingValues unnamed = sources.added(source.name())
                 .map(stored -> SettingValues.stored(CaptureSettings.ALL, CaptureSettings.of(stored))
                         .only(CaptureSettings.OF_NEW_SOURCE.all()::containsKey))
-                .orElseGet(() -> CaptureSettings.OF_NEW_SOURCE.only(setting -> sources.supports(setting.feature())));
+                .orElse(CaptureSettings.OF_NEW_SOURCE);
         SettingValues all = unnamed.changedBy(source.settings().withoutNulls());
         return TaggedFields.NONE.changedBy(codec.change(all, owner, TaggedFields.NONE));
     }

@@ -35,11 +35,7 @@ final class DeadLetterFixture implements AutoCloseable {
     final GroupService groups;
 
     DeadLetterFixture() {
-        this(Feature.LATEST_LEVEL);
-    }
-
-    DeadLetterFixture(int featureLevel) {
-        log = new LocalLog(new Machine(LocalLog.emptyStore(featureLevel)));
+        log = new LocalLog(new Machine(LocalLog.emptyStore(Feature.LATEST_LEVEL)));
         submitter = new ScriptedSubmitter(log);
         events = Events.open(log);
         groups = ServedGroups.over(log, 1_000);

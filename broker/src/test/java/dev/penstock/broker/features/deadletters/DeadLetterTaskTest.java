@@ -12,7 +12,6 @@ import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.EventFilter;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.GroupState;
@@ -60,34 +59,9 @@ class DeadLetterTaskTest {
     }
 
     @Test
-    void shouldKeepWhatTheFilterFailsOnFromTheDeadLetterGroupDuringAnUpgrade() {
-        try (DeadLetterFixture old = new DeadLetterFixture(Feature.FILTER_FAILURES.level() - 1)) {
-            // given
-            createFailing(old);
-            old.events.insert(Events.ORDERS, "{\"n\":\"many\"}", "{\"n\":7}");
-            old.fail("g", 2);
-
-            try (DeadLetterTask task = old.task()) {
-                assertThat(task).isNotNull();
-                await().until(() -> old.state("other").redriven() > 0);
-                assertThat(old.state("g").exhausted()).isOne();
-
-                // when
-                old.log
-                        .submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL)))
-                        .join();
-
-                // then
-                old.awaitDead("g", 1);
-                assertThat(old.state("other").redriven()).isOne();
-            }
-        }
-    }
-
-    @Test
     void shouldKeepWhatTheFilterFailsOnIfItsLeaderDidNotRejectIt() {
         // given: only the grant is stored
-        createFailing(f);
+        createFailing();
         f.events.insert(Events.ORDERS, "{\"n\":\"many\"}");
         GroupState g = f.state("g");
         Command grant = new Command.Grant(
@@ -111,12 +85,12 @@ class DeadLetterTaskTest {
         assertThat(f.state("other").redriven()).isZero();
     }
 
-    private static void createFailing(DeadLetterFixture in) {
-        in.create("other", Ordering.NONE, 0);
-        in.create("g", Ordering.NONE, 1);
-        in.deadLettersGo("g", "other");
+    private void createFailing() {
+        f.create("other", Ordering.NONE, 0);
+        f.create("g", Ordering.NONE, 1);
+        f.deadLettersGo("g", "other");
         EventFilter failing = new EventFilter(List.of(), List.of(), "record.n > 5");
-        in.groups.update("g", new GroupChange.Builder().filter(failing).build()).join();
+        f.groups.update("g", new GroupChange.Builder().filter(failing).build()).join();
     }
 
     @Test

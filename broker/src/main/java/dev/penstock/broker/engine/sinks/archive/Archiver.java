@@ -20,7 +20,6 @@ import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ClusterHistory;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StreamState;
@@ -177,9 +176,7 @@ public final class Archiver implements AutoCloseable {
             return confirmations().after(previous);
         }
         Confirmations.Link link = confirmations().claim(now);
-        if (Feature.CLAIMED_TARGETS.isIn(log.state().featureLevel())) {
-            store(progress.claimed());
-        }
+        store(progress.claimed());
         return link;
     }
 

@@ -15,7 +15,6 @@ import dev.penstock.storage.archive.Archive;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SinkRecord;
@@ -77,8 +76,7 @@ public final class BackfillTask implements AutoCloseable {
 
     private List<GroupState> archives() {
         try (MachineView view = sinks.state().openView()) {
-            if (!Feature.ARCHIVE_ANSWERS.isIn(view.featureLevel())
-                    || view.takeover().paused()) {
+            if (view.takeover().paused()) {
                 return List.of();
             }
             return view.sinks().stream()

@@ -180,10 +180,9 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
         if (kind == Kind.QUEUE) {
             SettingValues queue = SettingValues.read(OF_QUEUE, group.members());
             change.queue(new QueueConfig(
-                            queue.get(MESSAGE_SIZE).orElseThrow(),
-                            queue.get(MESSAGE_RETENTION).orElse(QueueConfig.NO_RETENTION),
-                            queue.get(DEDUPLICATION).orElseThrow())
-                    .atLevel(consumers.state().featureLevel()));
+                    queue.get(MESSAGE_SIZE).orElseThrow(),
+                    queue.get(MESSAGE_RETENTION).orElse(QueueConfig.NO_RETENTION),
+                    queue.get(DEDUPLICATION).orElseThrow()));
         }
     }
 

@@ -30,7 +30,6 @@ import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
-import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -329,20 +328,6 @@ class ArchiverTest {
         assertThat(restored.position()).isEqualTo(4);
     }
 
-    @Test
-    void shouldStoreNoClaimBesideNodesOfTheLastRelease() throws IOException {
-        Lake lake = new Lake(1, Feature.ARCHIVES.level()).withFiles(0);
-        try (var view = lake.groups.log.openView()) {
-            assertThat(view.record(lake.groups.state("lake"), SinkRecord.Kind.ARCHIVE)
-                            .exists())
-                    .isFalse();
-        }
-
-        lake.withFiles(2);
-
-        assertWhole(4);
-    }
-
     private List<String> requestsOfAFile() throws IOException {
         Lake lake = new Lake(1).withFiles(3);
         List<String> requests = new ArrayList<>();
@@ -392,11 +377,7 @@ class ArchiverTest {
         private @Nullable Archiver archiver;
 
         Lake(int cluster) {
-            this(cluster, Feature.LATEST_LEVEL);
-        }
-
-        Lake(int cluster, int featureLevel) {
-            groups = new InMemoryGroups(new LocalLog(new Machine(LocalLog.emptyStore(featureLevel))), 100);
+            groups = new InMemoryGroups(new LocalLog(new Machine(LocalLog.emptyStore(Feature.LATEST_LEVEL))), 100);
             groups.log
                     .submit(List.of(new HistoryCommand.BeginHistory(
                             new UUID(cluster, 1), "old", ClusterHistory.Kind.FOUNDED, "")))
