@@ -3,13 +3,20 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.client.Backfill;
 import dev.penstock.client.ClusterInfo;
+import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Fills;
+import dev.penstock.client.GroupConsumer;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.Message;
+import dev.penstock.client.MessageHandler;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
+import dev.penstock.client.Replays;
+import dev.penstock.client.RetryLater;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Timers;
 import dev.penstock.storage.model.Feature;
@@ -19,8 +26,10 @@ import dev.penstock.testkit.Weight;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A cluster of the newest release becomes one of this version node by node. It keeps the decisions about its timer, the checkpoint of its
- * backfill, and the record of which leases have run out, and both versions write one archive.
+ * backfill, the record of which leases have run out, a running replay, a message that waits for its retry and one that waits for its
+ * queue. Both versions write one archive, which keeps what it can answer.
  */
 @Tag("slow")
 @Order(3)
@@ -54,7 +64,13 @@ class UpgradeClusterIT {
                             "archive",
                             Map.of("target", lake.toString(), "file_age", "2s"));
             createTables(postgres);
+            String booksFrom = await("the archive's own backfill")
+                    .atMost(TestCluster.TIMEOUT)
+                    .until(() -> archiveAnswersBooksFrom(client), from -> !from.isEmpty());
             failOneJobAndAbandonAnother(postgres, client);
+            replayJobsAndFinishOne(client);
+            retryOneJobLater(client);
+            postgres.execute("select pg_logical_emit_message(true, 'penstock:q:letters', 'invitation')");
             beginPacedBackfill(client);
             holdOldInvoiceAndPause(postgres, client);
 
@@ -74,7 +90,11 @@ class UpgradeClusterIT {
                     .map(UpgradeClusterIT::id)
                     .containsExactlyInAnyOrderElementsOf(
                             IntStream.rangeClosed(1, BOOKS).boxed().toList());
+            assertReplayGoesOn(client);
+            assertWaitingJobIsUncounted(client);
+            assertNewQueueGetsEarlierMessage(client);
             assertTimerGoesOn(postgres, client);
+            assertThat(archiveAnswersBooksFrom(client)).isEqualTo(booksFrom);
             assertArchiveIsWhole(cluster);
             cluster.assertSameState();
         }
@@ -127,6 +147,74 @@ class UpgradeClusterIT {
                 .as("the job that has failed, without the one whose lease has run out")
                 .map(UpgradeClusterIT::id)
                 .containsExactly(1);
+    }
+
+    private static void replayJobsAndFinishOne(PenstockClient client) {
+        client.createGroup(jobsFromTheStart("again"));
+        consume(client, "again", 2);
+        client.replays("again").begin(Replays.Range.from(StartAt.earliest()));
+        Message first = receive(client, "again", ReceiveOptions.upTo(1)).getFirst();
+        assertThat(id(first)).isOne();
+        client.ack("again", List.of(first.receipt()));
+    }
+
+    private static void assertReplayGoesOn(PenstockClient client) {
+        assertThat(consume(client, "again", 1)).map(UpgradeClusterIT::id).containsExactly(2);
+        Replays.Replay replay = await("the end of the replay")
+                .atMost(TestCluster.TIMEOUT)
+                .until(() -> client.replays("again").list().getFirst(), one -> !one.active());
+        assertThat(replay.state()).isEqualTo("done");
+        assertThat(replay.settled()).isEqualTo(2);
+    }
+
+    private static void retryOneJobLater(PenstockClient client) {
+        client.createGroup(jobsFromTheStart("patient").atMostDelivered(1));
+        MessageHandler handler = message -> {
+            if (id(message) == 1) {
+                throw new RetryLater(Duration.ofHours(1));
+            }
+        };
+        try (GroupConsumer consumer = client.consumer("patient", handler, ConsumeOptions.defaults())) {
+            Thread.ofVirtual().start(consumer);
+            await("a job that waits")
+                    .atMost(TestCluster.TIMEOUT)
+                    .until(
+                            () -> client.group("patient"),
+                            group -> group.delayed() == 1 && group.inFlight() + group.ready() + group.backlog() == 0);
+        }
+    }
+
+    private static void assertWaitingJobIsUncounted(PenstockClient client) {
+        assertThat(client.retryNow("patient", OptionalLong.empty())).isOne();
+        assertThat(consume(client, "patient", 1)).singleElement().satisfies(message -> {
+            assertThat(id(message)).isOne();
+            assertThat(message.deliveryCount()).isOne();
+        });
+    }
+
+    private static GroupSpec jobsFromTheStart(String name) {
+        return GroupSpec.named(name).ofTables(List.of("public.jobs")).from(StartAt.earliest());
+    }
+
+    private static void assertNewQueueGetsEarlierMessage(PenstockClient client) {
+        ObjectNode file = JsonNodeFactory.instance.objectNode();
+        file.putArray("queues").addObject().put("name", "letters").put("stream", TestCluster.STREAM);
+        client.resources().apply(file, false, false);
+        assertThat(consume(client, "letters", 1))
+                .map(message -> message.event().row().path("content").asText())
+                .containsExactly("invitation");
+    }
+
+    /** Returns the time from which the archive can show the books as they were, or an empty text. */
+    private static String archiveAnswersBooksFrom(PenstockClient client) {
+        return client.sinks()
+                .tables("lake")
+                .path("tables")
+                .valueStream()
+                .filter(table -> table.path("table").asText().equals("public.books"))
+                .map(table -> table.path("from").asText(""))
+                .findFirst()
+                .orElse("");
     }
 
     private static void beginPacedBackfill(PenstockClient client) {
@@ -201,8 +289,12 @@ class UpgradeClusterIT {
                 .until(() -> client.receive(group, waiting).messages(), messages -> !messages.isEmpty());
     }
 
+    /** The paced backfill is later than that of the archive. */
     private static Backfill backfill(PenstockClient client) {
-        return client.sources().backfills(TestCluster.STREAM).get(0);
+        return client.sources().backfills(TestCluster.STREAM).stream()
+                .filter(backfill -> backfill.table().equals("public.books"))
+                .max(Comparator.comparingLong(Backfill::id))
+                .orElseThrow();
     }
 
     private static int id(Message message) {
