@@ -161,7 +161,7 @@ final class StoredArchiveCommands {
         @Override
         void read(Archive archive, String root) throws IOException {
             TableSearch search = new TableSearch(archive, name());
-            Optional<String> at = start.or(null);
+            Optional<String> at = start.given();
             if (asOf == null) {
                 StartPosition end = position(Objects.requireNonNullElse(until, "latest"));
                 ArchivedTable found = search.changes(position(at.orElse("earliest")), end);
