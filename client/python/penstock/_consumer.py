@@ -253,7 +253,7 @@ class Consumer:
         except PenstockError:
             if report.verb not in VERDICTS:
                 raise
-            # A group can refuse a verdict, as a Pulse group refuses a rejection. The message must still keep its reason.
+            # A group without dead letters refuses a rejection. The message must still keep its reason.
             return self._settle(report._replace(verb="nack"), receipts)
         return [result["ok"] for result in response["results"]]
 

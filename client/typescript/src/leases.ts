@@ -275,7 +275,7 @@ export class Leases<E> {
         this.#finishAfter(this.#nacks.add(lease.message.receipt, failure), [lease]);
     }
 
-    /** A group can refuse a verdict, as a Pulse group refuses a rejection. The message must still keep its reason. */
+    /** A group without dead letters refuses a rejection. The message must still keep its reason. */
     async #report(receipts: readonly string[], failure: Failure): Promise<void> {
         const outcomes = await this.#attempt(this.#requests.fail(receipts, failure, this.#options));
         if (outcomes === undefined && failure.request !== 'nack') {

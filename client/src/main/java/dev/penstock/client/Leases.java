@@ -357,7 +357,7 @@ final class Leases {
         failed.forEach((failure, receipts) -> {
             Optional<Settled> response = attempt(() -> Optional.ofNullable(sent.remove(failure))
                     .orElseGet(() -> client.failAsync(group, receipts, failure)));
-            // A group can refuse a verdict, as a Pulse group refuses a rejection. The message must still keep its
+            // A group without dead letters refuses a rejection. The message must still keep its
             // reason.
             if (response.isEmpty() && failure.request() != FailedDelivery.Request.NACK) {
                 attempt(() -> client.failAsync(group, receipts, failure.asNack()));
