@@ -99,7 +99,7 @@ final class TestPlan {
                         Collectors.toList()))
                 .values()
                 .stream()
-                .sorted(Comparator.comparing(TestTimes::seconds).reversed())
+                .sorted(Comparator.comparingInt(TestTimes::seconds).reversed())
                 .toList();
         if (!groups.isEmpty() && TestTimes.seconds(groups.getFirst()) > seconds) {
             throw new IllegalArgumentException("a run has only %d seconds for %s. Make it cheaper, or split it."
@@ -117,7 +117,7 @@ final class TestPlan {
                 Stream.<List<Row>>generate(ArrayList::new).limit(count).toList();
         for (List<Row> group : groups) {
             bins.stream()
-                    .min(Comparator.comparing(TestTimes::seconds))
+                    .min(Comparator.comparingInt(TestTimes::seconds))
                     .orElseThrow()
                     .addAll(group);
         }
