@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 class LooksTest {
 
-    private static final Refused TRY_AGAIN = new Refused(ErrorCode.SOURCE_UNAVAILABLE, "try again");
+    private final Refused tryAgain = new Refused(ErrorCode.SOURCE_UNAVAILABLE, "try again");
 
     private final Looks<String> looks = new Looks<>();
     private final CompletableFuture<String> slow = new CompletableFuture<>();
 
     private String ask(String request, CompletableFuture<String> look) {
-        return looks.await(request, Duration.ZERO, () -> look, () -> TRY_AGAIN).join();
+        return looks.await(request, Duration.ZERO, () -> look, () -> tryAgain).join();
     }
 
     private String askQuickServer(String request) {
@@ -24,8 +24,8 @@ class LooksTest {
 
     @Test
     void shouldGiveALateLookToOneRepetitionAndToNoOtherRequest() {
-        assertThatThrownBy(() -> ask("first", slow)).hasCause(TRY_AGAIN);
-        assertThatThrownBy(() -> askQuickServer("first")).hasCause(TRY_AGAIN);
+        assertThatThrownBy(() -> ask("first", slow)).hasCause(tryAgain);
+        assertThatThrownBy(() -> askQuickServer("first")).hasCause(tryAgain);
 
         slow.complete("late");
 
@@ -37,7 +37,7 @@ class LooksTest {
     @Test
     void shouldLookAgainAfterItHasReportedTheFailureOfALateLook() {
         Refused failure = new Refused(ErrorCode.OVERLOADED, "no thread");
-        assertThatThrownBy(() -> ask("first", slow)).hasCause(TRY_AGAIN);
+        assertThatThrownBy(() -> ask("first", slow)).hasCause(tryAgain);
 
         slow.completeExceptionally(failure);
 

@@ -28,7 +28,6 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -54,10 +53,10 @@ public final class LeaderWarnings {
         static final Answer NONE = new Answer(List.of(), TableVersion.NONE);
     }
 
-    private final Set<String> seenTransforms = ConcurrentHashMap.newKeySet();
-    /** The calls in flight, with the leader to which each has gone. */
-    private final Map<CompletableFuture<JsonNode>, String> calls = new ConcurrentHashMap<>();
+    private record CallInFlight(String leader, CompletableFuture<JsonNode> answer) {}
 
+    private final Set<String> seenTransforms = ConcurrentHashMap.newKeySet();
+    private final Set<CallInFlight> calls = ConcurrentHashMap.newKeySet();
     private final FilterCheck check;
     private final ReaderPool readers;
     private final LeaderCall leader;
@@ -117,10 +116,11 @@ public final class LeaderWarnings {
         if (known.isEmpty()) {
             return readers.read(() -> answer(request));
         }
-        CompletableFuture<JsonNode> call =
-                leader.ask(Json.bytes(out -> out.writeTree(request))).copy();
-        calls.put(call, known.get());
-        return call.whenComplete((answer, failure) -> calls.remove(call));
+        CallInFlight call = new CallInFlight(
+                known.get(),
+                leader.ask(Json.bytes(out -> out.writeTree(request))).copy());
+        calls.add(call);
+        return call.answer().whenComplete((answer, failure) -> calls.remove(call));
     }
 
     private Optional<String> knownLeader() {
@@ -129,10 +129,11 @@ public final class LeaderWarnings {
 
     /** A leader that has vanished never responds, and the repeated request need not wait for it. */
     private void endCallsToFormerLeaders() {
-        calls.forEach((call, asked) -> {
-            if (!knownLeader().equals(Optional.of(asked))) {
-                call.completeExceptionally(
-                        new Refused(ErrorCode.NO_LEADER, "the leader was lost before it answered; try again"));
+        calls.forEach(call -> {
+            if (!knownLeader().equals(Optional.of(call.leader()))) {
+                call.answer()
+                        .completeExceptionally(
+                                new Refused(ErrorCode.NO_LEADER, "the leader was lost before it answered; try again"));
             }
         });
     }
