@@ -244,8 +244,11 @@ class QuotedRowsIT {
                 .asText();
     }
 
+    /** Some destinations take longer to fail than a request waits for their inspection. The manual says to repeat it then. */
     private String post(String path, String body) throws Exception {
-        HttpResponse<String> response = cluster.send(follower, "POST", path, body.replace('\'', '"'));
+        String json = body.replace('\'', '"');
+        HttpResponse<String> response =
+                await().until(() -> cluster.send(follower, "POST", path, json), sent -> sent.statusCode() != 503);
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         return response.body();
     }
