@@ -6,6 +6,7 @@ import dev.penstock.testkit.TestPostgres;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -127,7 +128,8 @@ class GeneratedClientsClusterIT {
 
     private void run(String... command) throws Exception {
         try (Application program = Application.start(DIRECTORY, variables, command)) {
-            program.awaitExit(0);
+            // The generator and the compilers compute for minutes on a busy machine.
+            program.awaitExit(0, Duration.ofMinutes(10));
         }
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page for hosted databases, for each provider against a server with TLS, SCRAM and its roles, of which none is a superuser. */
 @Tag("slow")
-@Weight(Weight.Kind.PROCESSES)
+@Weight(Weight.Kind.BUSY_PROCESSES)
 class ProviderPagesIT {
 
     private static final Path PAGE = Path.of("../docs/get-started/hosted.md");
