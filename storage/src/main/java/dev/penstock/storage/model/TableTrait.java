@@ -1,6 +1,6 @@
 package dev.penstock.storage.model;
 
-/** A fact that decides whether the events of a table tell all its rows. Versions have these from {@link Feature#TABLE_TRAITS} on. */
+/** A fact that decides whether the events of a table tell all its rows. Versions have these from feature level 11 on. */
 public enum TableTrait implements Coded {
     NO_INSERTS(1),
     NO_UPDATES(2),
