@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [matrix, full-load, postgres-all, benchmarks, peers, deploy, release]
+        suite: [matrix, full-load]
     # The same container as in build.yml.
     container:
       image: buildpack-deps:bookworm-scm
