@@ -2,6 +2,7 @@ package dev.penstock.replicator;
 
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.model.TablePattern;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
  * @param tables names and patterns for a publication that Penstock creates; may be empty if the publication exists
  * @param clusterId part of application_name, with the term: only a higher term terminates a predecessor
  * @param adoptsSlot true if a new source may take over an unused slot of this name that it did not create
+ * @param capture asked again for each use, because it learns the new names of tables
  */
 public record SourceConfig(
         String name,
@@ -34,7 +36,8 @@ public record SourceConfig(
 
         Limits limits,
         boolean adoptsSlot,
-        SettingValues options) {
+        SettingValues options,
+        Supplier<CaptureFilter> capture) {
 
     private static final int DEFAULT_PORT = 5432;
     private static final Pattern STANDBYS = Pattern.compile("[?&]targetServerType=(?!primary(&|$)|master(&|$))");
@@ -68,6 +71,53 @@ public record SourceConfig(
         tables = tables.stream().map(TablePattern::normalized).toList();
     }
 
+    /** Makes a source that stores all that Postgres sends. */
+    public SourceConfig(
+            String name,
+            String jdbcUrl,
+            String user,
+            Supplier<String> password,
+            String slot,
+            String publication,
+            List<String> tables,
+            String clusterId,
+            String nodeId,
+            Limits limits,
+            boolean adoptsSlot,
+            SettingValues options) {
+        this(
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                limits,
+                adoptsSlot,
+                options,
+                () -> CaptureFilter.ALL);
+    }
+
+    public SourceConfig withCapture(Supplier<CaptureFilter> filter) {
+        return new SourceConfig(
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                limits,
+                adoptsSlot,
+                options,
+                filter);
+    }
+
     /** The same source, read from this server by this role. */
     public SourceConfig withAccount(String jdbcUrl, String user, Supplier<String> password) {
         return new SourceConfig(
@@ -82,7 +132,8 @@ public record SourceConfig(
                 nodeId,
                 limits,
                 adoptsSlot,
-                options);
+                options,
+                capture);
     }
 
     /** The same source with this slot and this publication of these tables. */
@@ -99,7 +150,8 @@ public record SourceConfig(
                 nodeId,
                 limits,
                 adoptsSlot,
-                options);
+                options,
+                capture);
     }
 
     /** The same source, read by this node of this cluster. */
@@ -116,13 +168,26 @@ public record SourceConfig(
                 nodeId,
                 limits,
                 adoptsSlot,
-                options);
+                options,
+                capture);
     }
 
     /** The same source, which may or may not adopt its slot. */
     public SourceConfig withAdoption(boolean adopts) {
         return new SourceConfig(
-                name, jdbcUrl, user, password, slot, publication, tables, clusterId, nodeId, limits, adopts, options);
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                limits,
+                adopts,
+                options,
+                capture);
     }
 
     /** The same source with these settings changed. */
@@ -139,7 +204,8 @@ public record SourceConfig(
                 nodeId,
                 limits,
                 adoptsSlot,
-                options.changedBy(change));
+                options.changedBy(change),
+                capture);
     }
 
     public NumberForms numbers() {

@@ -59,14 +59,27 @@ public record TableShape(
      *     is dropped and added again is another one.
      * @param published whether changes are sent under the table's own name
      * @param filtered the columns that the row filter reads
+     * @param isUnnamed true if Postgres sends the changes, and the source drops them because its definition does not name the table
      */
     public record Membership(
-            long terms, boolean published, boolean hasColumnList, boolean hasRowFilter, List<String> filtered) {}
+            long terms,
+            boolean published,
+            boolean hasColumnList,
+            boolean hasRowFilter,
+            List<String> filtered,
+            boolean isUnnamed) {
+
+        Membership asUnnamed() {
+            return new Membership(0, false, hasColumnList, hasRowFilter, filtered, true);
+        }
+    }
 
     public enum Presence {
         PUBLISHED,
         /** The publication's list of columns leaves it out. */
         NOT_LISTED,
+        /** Postgres sends it, and the source's definition leaves it out. */
+        EXCLUDED,
         /** It is generated, and the publication does not send it. */
         GENERATED,
         DROPPED
@@ -96,6 +109,19 @@ public record TableShape(
         public boolean isDropped() {
             return presence == Presence.DROPPED;
         }
+
+        Attribute asExcluded() {
+            return new Attribute(
+                    number,
+                    column,
+                    Presence.EXCLUDED,
+                    generated,
+                    toastable,
+                    notNull,
+                    nondeterministic,
+                    alteredBy,
+                    missing);
+        }
     }
 
     public TableShape {
@@ -103,6 +129,27 @@ public record TableShape(
         partitions = List.copyOf(partitions);
         attributes = List.copyOf(attributes);
         traits = Set.copyOf(traits);
+    }
+
+    TableShape with(Membership other, List<Attribute> others) {
+        return new TableShape(
+                oid,
+                name,
+                kind,
+                unlogged,
+                isPartition,
+                hasChildren,
+                keyedAncestors,
+                other,
+                ancestors,
+                identity,
+                identityIndex,
+                key,
+                estimatedRows,
+                files,
+                partitions,
+                others,
+                traits);
     }
 
     public boolean isTable() {

@@ -69,14 +69,15 @@ public final class Replicator implements AutoCloseable {
 
     static PgSettings settings(SourceConfig config, long term, Optional<ClusterHistory> history) {
         return new PgSettings(
-                config.jdbcUrl(),
-                config.user(),
-                config.password(),
-                ReaderName.of(config.clusterId(), config.nodeId(), term, history)
-                        .toString(),
-                config.slot(),
-                config.publication(),
-                config.limits().walSenderTimeoutMillis());
+                        config.jdbcUrl(),
+                        config.user(),
+                        config.password(),
+                        ReaderName.of(config.clusterId(), config.nodeId(), term, history)
+                                .toString(),
+                        config.slot(),
+                        config.publication(),
+                        config.limits().walSenderTimeoutMillis())
+                .capturing(config.capture());
     }
 
     public void start() {

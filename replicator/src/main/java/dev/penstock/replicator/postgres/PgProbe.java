@@ -193,7 +193,7 @@ final class PgProbe implements SourceProbe {
             open = opening.open();
             connection = open;
             publication = new PgPublication(settings, open);
-            shapes = new PgTableShapes(open, settings.publication(), PgTableShapes.Sizes.OF_PUBLISHED);
+            shapes = new PgTableShapes(open, settings, PgTableShapes.Sizes.OF_PUBLISHED);
         }
         return open;
     }

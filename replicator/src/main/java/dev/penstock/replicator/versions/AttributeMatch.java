@@ -110,7 +110,7 @@ final class AttributeMatch {
     private boolean canBe(int column, Attribute attribute) {
         return wasInLastVersion(attribute)
                 || switch (attribute.presence()) {
-                    case PUBLISHED, NOT_LISTED -> true;
+                    case PUBLISHED, NOT_LISTED, EXCLUDED -> true;
                     case GENERATED -> hasName(column, attribute);
                     case DROPPED -> attribute.number() > lastKnown;
                 };

@@ -302,6 +302,8 @@ final class NextVersion {
         boolean mayLackColumns = seen.shape()
                 .map(shape -> shape.hasColumnList()
                         || shape.attributes().stream()
+                                .anyMatch(attribute -> attribute.presence() == TableShape.Presence.EXCLUDED)
+                        || shape.attributes().stream()
                                 .skip(lastAttribute)
                                 .anyMatch(attribute -> attribute.presence() == TableShape.Presence.GENERATED))
                 .orElse(true);

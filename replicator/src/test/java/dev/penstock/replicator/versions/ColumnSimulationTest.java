@@ -193,7 +193,7 @@ class ColumnSimulationTest {
                 false,
                 false,
                 0,
-                new TableShape.Membership(1, true, false, false, List.of()),
+                new TableShape.Membership(1, true, false, false, List.of(), false),
                 List.of(),
                 Relation.Identity.NOTHING,
                 List.of(),

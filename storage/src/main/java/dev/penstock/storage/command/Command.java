@@ -6,6 +6,7 @@ import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.ReceiveAttempt;
+import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TaggedFields;
@@ -40,6 +41,7 @@ public sealed interface Command
                 Command.SourceTables,
                 Command.RecordOmission,
                 Command.MarkNewSource,
+                Command.ChangeDefinition,
                 Command.PutSource,
                 Command.PutSourceWithSettings,
                 Command.PauseSource,
@@ -185,6 +187,12 @@ public sealed interface Command
 
     /** Gives the new defaults to a source that a new cluster has opened before it had their feature level. Repeated: no effect. */
     record MarkNewSource(int streamId) implements Command {}
+
+    /**
+     * Removes entries from the definition of a source, and then adds others. The source need not exist yet, so that a new one never reads
+     * without its definition. Repeated: no effect.
+     */
+    record ChangeDefinition(String source, SourceDefinition removed, SourceDefinition added) implements Command {}
 
     /**
      * Adds a source beside the one in the nodes' configuration, or replaces the settings of an added one. Refused if a

@@ -3,6 +3,7 @@ package dev.penstock.storage.command;
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.ModelCodec;
+import dev.penstock.storage.codec.SourceDefinitionCodec;
 import dev.penstock.storage.codec.UnknownFormatException;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.Feature;
@@ -312,6 +313,14 @@ public enum CommandType {
             Command.MarkNewSource.class,
             (out, c) -> out.zigzag(c.streamId()),
             in -> new Command.MarkNewSource(in.integer())),
+    CHANGE_DEFINITION(
+            101,
+            Feature.SOURCE_DEFINITIONS,
+            Command.ChangeDefinition.class,
+            (out, c) -> SourceDefinitionCodec.write(
+                    SourceDefinitionCodec.write(out.text(c.source()), c.removed()), c.added()),
+            in -> new Command.ChangeDefinition(
+                    in.text(), SourceDefinitionCodec.read(in), SourceDefinitionCodec.read(in))),
     RECORD_SINK(
             87, Feature.SINK_RECORDS, GroupCommand.RecordSink.class, GroupCodec::writeRecord, GroupCodec::readRecord),
     APPEND_VERSIONS(

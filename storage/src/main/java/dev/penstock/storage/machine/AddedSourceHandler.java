@@ -7,11 +7,13 @@ import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SlotClaim;
+import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.table.AddedSourceTable;
 import dev.penstock.storage.table.PausedSourceTable;
+import dev.penstock.storage.table.SourceDefinitionTable;
 import dev.penstock.storage.table.TakeoverTable;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +77,22 @@ final class AddedSourceHandler {
         return new Reply.SourcesChanged(before.isPresent());
     }
 
+    Reply define(ApplyContext entry, Command.ChangeDefinition c) {
+        if (!NameRules.isValid(c.source())) {
+            return unknown(c.source());
+        }
+        SourceDefinition changed = SourceDefinitionTable.get(
+                        entry.tx, c.source(), state.source(c.source()).isPresent())
+                .minus(c.removed())
+                .plus(c.added());
+        if (changed.entries() > SourceDefinition.MAX_ENTRIES) {
+            return Refusal.malformed("expected at most " + SourceDefinition.MAX_ENTRIES
+                    + " added tables, excluded columns and tables with old values in a source");
+        }
+        SourceDefinitionTable.put(entry.tx, c.source(), changed);
+        return new Reply.SourcesChanged(true);
+    }
+
     Reply pause(ApplyContext entry, Command.PauseSource c) {
         boolean known = NameRules.isValid(c.source())
                 && (state.source(c.source()).isPresent()
@@ -109,6 +127,7 @@ final class AddedSourceHandler {
         PausedSourceTable.set(entry.tx, c.source(), false);
         if (state.source(c.source()).isEmpty()) {
             TakeoverTable.setClaim(entry.tx, c.source(), SlotClaim.NONE);
+            SourceDefinitionTable.delete(entry.tx, c.source());
         }
         return new Reply.SourcesChanged(true);
     }

@@ -258,6 +258,7 @@ public final class Machine {
                 exclusiveBackfills.start(entry, ((BackfillCommand.PacedBackfill) command).start(), true);
             case BACKFILL_TABLES -> backfills.startAll(entry, (BackfillCommand.BackfillTables) command);
             case MARK_NEW_SOURCE -> sources.markNew(entry, (Command.MarkNewSource) command);
+            case CHANGE_DEFINITION -> addedSources.define(entry, (Command.ChangeDefinition) command);
             case RECORD_OMISSION -> sources.omission(entry, (Command.RecordOmission) command);
             case SOURCE_TABLES -> sources.tables(entry, (Command.SourceTables) command);
             case CREATE_GROUP -> groups.create(entry, (GroupCommand.CreateGroup) command);

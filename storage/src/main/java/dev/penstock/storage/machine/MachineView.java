@@ -26,6 +26,7 @@ import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SkippedEntry;
+import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
@@ -60,6 +61,7 @@ import dev.penstock.storage.table.RecentTable;
 import dev.penstock.storage.table.SettingsTable;
 import dev.penstock.storage.table.SinkRecordTable;
 import dev.penstock.storage.table.SkippedEntryTable;
+import dev.penstock.storage.table.SourceDefinitionTable;
 import dev.penstock.storage.table.SourceTable;
 import dev.penstock.storage.table.StreamTable;
 import dev.penstock.storage.table.SweepTable;
@@ -199,6 +201,10 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
     /** Sources added while the cluster ran, by name, connected or not. */
     public List<AddedSource> addedSources() {
         return AddedSourceTable.all(view);
+    }
+
+    public SourceDefinition definition(String source) {
+        return SourceDefinitionTable.get(view, source, source(source).isPresent());
     }
 
     /** Names of the paused sources. */

@@ -14,6 +14,7 @@ import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.LargeValueTable;
 import dev.penstock.storage.table.PublishedTable;
+import dev.penstock.storage.table.SourceDefinitionTable;
 import dev.penstock.storage.table.StreamChain;
 
 /** Records a source's intent, ready, bound, timeline, tables and resumption. Touches at most five rows. */
@@ -59,6 +60,9 @@ final class SourceHandler {
                     entry.tx,
                     streamId,
                     isNew ? LargeValues.OF_NEW_SOURCE.withNewDefaults() : LargeValues.OF_NEW_SOURCE);
+        }
+        if (state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+            SourceDefinitionTable.put(entry.tx, c.source(), SourceDefinitionTable.get(entry.tx, c.source(), false));
         }
         return new Reply.SourceOpened(streamId);
     }

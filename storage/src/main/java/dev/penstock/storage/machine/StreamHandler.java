@@ -19,6 +19,7 @@ import dev.penstock.storage.table.LargeValueTable;
 import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
+import dev.penstock.storage.table.SourceDefinitionTable;
 import dev.penstock.storage.table.TakeoverTable;
 import dev.penstock.storage.table.TrimmedTimeTable;
 import dev.penstock.storage.table.UnclaimedTable;
@@ -75,6 +76,7 @@ final class StreamHandler {
             PublishedTable.put(entry.tx, stream.id(), List.of());
             LargeValueTable.put(entry.tx, stream.id(), LargeValues.OF_OLD_SOURCE);
             PausedSourceTable.set(entry.tx, stream.name(), false);
+            SourceDefinitionTable.delete(entry.tx, stream.name());
             TakeoverTable.setClaim(entry.tx, stream.name(), SlotClaim.NONE);
             DiskShareTable.set(entry.tx, stream.id(), DiskShare.NONE);
             TrimmedTimeTable.delete(entry.tx, stream.id());

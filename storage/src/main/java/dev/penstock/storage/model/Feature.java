@@ -73,7 +73,10 @@ public enum Feature {
     SKIPPED_LATE_ROWS(11, "The setting `late_rows` of timers."),
     GIVEN_UP_TRUNCATES(11, "The mark of an ordered group that gives up a truncate which keeps failing (`05`)."),
     REPLAYS(11, "Replays (`37`, `38`), their messages (`07`), and the mark of their dead letters (`14`)."),
-    RETRY_LATER(11, "Messages that wait at the request of their consumer, and whose delivery does not count.");
+    RETRY_LATER(11, "Messages that wait at the request of their consumer, and whose delivery does not count."),
+
+    SOURCE_DEFINITIONS(12, "The definitions of sources (`39`)."),
+    EXACT_VALUES(12, "The members `superseded_by` and `old_row` in the metadata of events.");
 
     /** The feature level of this program. It becomes that of the cluster when the upgrade is finished. */
     public static final int LATEST_LEVEL =

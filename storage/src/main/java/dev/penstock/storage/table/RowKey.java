@@ -61,6 +61,7 @@ final class RowKey {
     static final int ATTEMPT = 0x36;
     static final int REPLAY = 0x37;
     static final int EARLIER_REPLAYS = 0x38;
+    static final int SOURCE_DEFINITION = 0x39;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

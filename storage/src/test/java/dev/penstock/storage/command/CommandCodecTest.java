@@ -42,6 +42,7 @@ class CommandCodecTest {
                     GoldenCommands.ofBackups(),
                     GoldenCommands.ofOmissions(),
                     GoldenCommands.ofNewSources(),
+                    GoldenCommands.ofDefinitions(),
                     GoldenCommands.ofSinkRecords(),
                     GoldenCommands.ofGroupEnds(),
                     GoldenCommands.ofFills(),

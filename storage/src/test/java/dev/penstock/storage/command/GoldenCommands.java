@@ -10,6 +10,7 @@ import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -25,10 +26,12 @@ import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SlotClaim;
+import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookPart;
@@ -290,6 +293,18 @@ public final class GoldenCommands {
     /** Commands of feature level 11 for the defaults of sources. The second names no source. */
     public static List<Command> ofNewSources() {
         return List.of(new Command.MarkNewSource(1), new Command.MarkNewSource(9));
+    }
+
+    /** Commands of feature level 12 for the definitions of sources. The second removes a part of what the first has added. */
+    public static List<Command> ofDefinitions() {
+        SourceDefinition hash = SourceDefinition.ofExcluded(
+                List.of(new ExcludedColumn(new TableName("public", "users"), "hash", -7, 3)));
+        SourceDefinition all = hash.plus(SourceDefinition.ofTables(List.of("crm.*")))
+                .plus(SourceDefinition.ofOldValues(List.of("public.orders")));
+        return List.of(
+                new Command.ChangeDefinition("main", SourceDefinition.EMPTY, all),
+                new Command.ChangeDefinition(
+                        "main", hash.plus(SourceDefinition.OF_OLD_SOURCE), SourceDefinition.EMPTY));
     }
 
     /** Commands of feature level 7 for the records of sinks. The second comes too late. */

@@ -231,6 +231,7 @@ final class Model {
             case RECORD_BACKUP,
                     RECORD_OMISSION,
                     MARK_NEW_SOURCE,
+                    CHANGE_DEFINITION,
                     RECORD_SINK,
                     TRIM_VERSIONS,
                     PUT_DOCUMENTS,

@@ -6,6 +6,7 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.expressions.lineage.DocumentNames;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
@@ -14,13 +15,17 @@ import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.Takeover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sources of the cluster, as applied on this node: first that of the nodes' configuration, then those that were added.
@@ -32,7 +37,8 @@ public final class ClusterSources implements FeatureSupport {
      * @param revision Raft index of an operator's last change; 0 for the source of the configuration
      * @param bound LSN up to which the log has its changes
      */
-    public record ConfiguredSource(SourceConfig config, long revision, boolean paused, Lsn bound) {
+    public record ConfiguredSource(
+            SourceConfig config, SourceDefinition definition, long revision, boolean paused, Lsn bound) {
 
         public String name() {
             return config.name();
@@ -42,6 +48,8 @@ public final class ClusterSources implements FeatureSupport {
         public boolean isAs(ConfiguredSource other) {
             return revision == other.revision
                     && paused == other.paused
+                    && definition.addedTables().equals(other.definition.addedTables())
+                    && definition.excluded().equals(other.definition.excluded())
                     && config.options().equals(other.config.options());
         }
     }
@@ -101,16 +109,50 @@ public final class ClusterSources implements FeatureSupport {
                 .toList();
     }
 
-    private static ConfiguredSource wanted(SourceConfig source, long revision, Set<String> paused, MachineView view) {
+    private ConfiguredSource wanted(SourceConfig named, long revision, Set<String> paused, MachineView view) {
+        SourceDefinition definition = definition(named.name(), view);
+        SourceConfig source = capturing(named, SourceDefinition.EMPTY);
         Lsn bound = view.source(source.name()).map(SourceState::bound).orElse(Lsn.ZERO);
         if (view.takeover().paused()) {
             SourceConfig offline = source.withAccount(source.jdbcUrl(), source.user(), () -> {
                 throw new ClusterPaused();
             });
-            return new ConfiguredSource(offline, IN_PAUSED_CLUSTER, true, bound);
+            return new ConfiguredSource(offline, definition, IN_PAUSED_CLUSTER, true, bound);
         }
-        return new ConfiguredSource(source, revision, paused.contains(source.name()), bound);
+        return new ConfiguredSource(source, definition, revision, paused.contains(source.name()), bound);
     }
+
+    /** The source of a new cluster is new, although it was opened before the cluster had raised its level. */
+    private SourceDefinition definition(String source, MachineView view) {
+        SourceDefinition stored = view.definition(source);
+        return Feature.SOURCE_DEFINITIONS.isIn(state.formedAtLevel())
+                ? stored.minus(SourceDefinition.OF_OLD_SOURCE)
+                : stored;
+    }
+
+    /** Returns the source with the filter that follows from its stored definition, and from entries that are about to be added to that. */
+    SourceConfig capturing(SourceConfig source, SourceDefinition planned) {
+        AtomicReference<@Nullable Capture> last = new AtomicReference<>();
+        return source.withCapture(() -> {
+            try (MachineView view = state.openView()) {
+                SourceDefinition definition = definition(source.name(), view).plus(planned);
+                StreamTables versions = view.source(source.name())
+                        .map(known -> view.tables(known.streamId()))
+                        .orElse(StreamTables.EMPTY);
+                Capture known = last.get();
+                if (known == null
+                        || known.revision != versions.revision()
+                        || !known.filter.definition().equals(definition)) {
+                    known = new Capture(versions.revision(), new CaptureFilter(source.tables(), definition, versions));
+                    last.set(known);
+                }
+                return known.filter;
+            }
+        });
+    }
+
+    /** @param revision of the table versions */
+    private record Capture(long revision, CaptureFilter filter) {}
 
     Optional<ConfiguredSource> find(String name) {
         return all().stream().filter(one -> one.name().equals(name)).findFirst();
@@ -168,7 +210,7 @@ public final class ClusterSources implements FeatureSupport {
     }
 
     SourceConfig configOf(AddedSource added) {
-        return configOf.apply(added);
+        return capturing(configOf.apply(added), SourceDefinition.EMPTY);
     }
 
     List<DocumentDefinition> documents(String source) {

@@ -5,6 +5,9 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.SourceDefinition;
+import dev.penstock.storage.model.SourceState;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -25,13 +28,20 @@ public record NewSourceTask(int formedAtLevel) implements RepeatedProposal.Task 
 
     @Override
     public List<Command> due(MachineView view, long logTimeMillis) {
-        if (!Feature.WHOLE_ROWS.isIn(Math.min(formedAtLevel, view.featureLevel()))) {
-            return List.of();
+        int level = Math.min(formedAtLevel, view.featureLevel());
+        List<Command> due = new ArrayList<>();
+        for (SourceState source : view.sources()) {
+            if (Feature.WHOLE_ROWS.isIn(level)
+                    && !view.largeValues(source.streamId()).hasNewDefaults()) {
+                due.add(new Command.MarkNewSource(source.streamId()));
+            }
+            if (Feature.SOURCE_DEFINITIONS.isIn(level)
+                    && view.definition(source.name()).takesUnnamedTables()) {
+                due.add(new Command.ChangeDefinition(
+                        source.name(), SourceDefinition.OF_OLD_SOURCE, SourceDefinition.EMPTY));
+            }
         }
-        return view.sources().stream()
-                .filter(source -> !view.largeValues(source.streamId()).hasNewDefaults())
-                .<Command>map(source -> new Command.MarkNewSource(source.streamId()))
-                .toList();
+        return due;
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
+import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TaggedFields;
@@ -160,6 +161,11 @@ public final class SourceService implements AutoCloseable {
                         .thenCompose(change ->
                                 change.map(this::execute).orElseGet(() -> CompletableFuture.completedFuture(0L)))
                         .thenApply(index -> applied));
+    }
+
+    /** Changes the stored definition of a source. Completes with the command's Raft index when the source is read with the new one. */
+    public CompletableFuture<Long> define(String name, SourceDefinition removed, SourceDefinition added) {
+        return execute(new Command.ChangeDefinition(name, removed, added));
     }
 
     /** Returns the tables that the source's publication has had, as the log knows them. */

@@ -92,7 +92,7 @@ public final class PgCatalog {
     public PgCatalog(PgSettings settings, Connection admin) {
         this.settings = settings;
         this.admin = admin;
-        this.views = new RecentViews(admin, settings.publication());
+        this.views = new RecentViews(admin, settings);
     }
 
     /** Waits until the catalog shows the effects of the transaction, or the time limit is over. */

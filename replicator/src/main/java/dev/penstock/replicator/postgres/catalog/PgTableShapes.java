@@ -1,12 +1,15 @@
 package dev.penstock.replicator.postgres.catalog;
 
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
@@ -27,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,19 +67,31 @@ public final class PgTableShapes {
 
     private final Connection connection;
     private final String publication;
+    private final Supplier<CaptureFilter> capture;
     private final PgColumnTypes types;
     private final EmptyPartitions empty;
     private final Sizes sizes;
     private final CatalogDigest digest;
     private @Nullable TableShapeSql sql;
 
+    /** Describes tables as Postgres sends them in a publication. */
     public PgTableShapes(Connection connection, String publication) {
-        this(connection, publication, Sizes.NONE);
+        this(connection, publication, () -> CaptureFilter.ALL, Sizes.NONE);
     }
 
-    public PgTableShapes(Connection connection, String publication, Sizes sizes) {
+    /** Describes tables as a source stores them. */
+    public PgTableShapes(Connection connection, PgSettings source) {
+        this(connection, source, Sizes.NONE);
+    }
+
+    public PgTableShapes(Connection connection, PgSettings source, Sizes sizes) {
+        this(connection, source.publication(), source.capture(), sizes);
+    }
+
+    PgTableShapes(Connection connection, String publication, Supplier<CaptureFilter> capture, Sizes sizes) {
         this.connection = connection;
         this.publication = publication;
+        this.capture = capture;
         this.types = new PgColumnTypes(connection);
         this.empty = new EmptyPartitions(connection);
         this.sizes = sizes;
@@ -142,7 +158,9 @@ public final class PgTableShapes {
     /** @param mostNew how many partitions that are not among the oids may be asked whether they are empty */
     private CatalogView read(String query, Set<Integer> oids, List<Relation.Column> announced, int mostNew)
             throws SQLException {
-        try (PreparedStatement statement = prepare(query, oids);
+        CaptureFilter filter = capture.get();
+        try (PreparedStatement statement =
+                        prepare(query, oids, filter.definition().excluded());
                 ResultSet row = statement.executeQuery()) {
             row.next();
             Snapshot snapshot = Snapshot.parse(row.getString("snapshot"));
@@ -157,7 +175,7 @@ public final class PgTableShapes {
                     boolean asksSize = left > 0 && !oids.contains(oid) && mayBeEmptyPartition(row);
                     left -= asksSize ? 1 : 0;
                     TableShape table = table(row, asksSize && empty.isEmptyNow(oid));
-                    tables.put(table.oid(), table);
+                    tables.put(table.oid(), filter.applyTo(table, CatalogText.texts(row, "excluded")));
                 }
             } while (row.next());
             Stream<Relation.Column> columns = tables.values().stream()
@@ -239,7 +257,8 @@ public final class PgTableShapes {
                 row.getBoolean("published"),
                 row.getBoolean("has_list"),
                 !filter.isEmpty(),
-                names(filtered, attributes));
+                names(filtered, attributes),
+                false);
     }
 
     private static List<String> names(List<Integer> numbers, List<TableShape.Attribute> attributes) {
@@ -318,10 +337,15 @@ public final class PgTableShapes {
                 .toList();
     }
 
-    private PreparedStatement prepare(String query, Set<Integer> oids) throws SQLException {
+    private PreparedStatement prepare(String query, Set<Integer> oids, List<ExcludedColumn> excluded)
+            throws SQLException {
         PreparedStatement statement = connection.prepareStatement(query);
         statement.setString(1, publication);
         statement.setString(2, Queries.array(oids));
+        statement.setString(
+                3, Queries.array(excluded.stream().map(ExcludedColumn::oid).toList()));
+        statement.setString(
+                4, Queries.array(excluded.stream().map(ExcludedColumn::number).toList()));
         return statement;
     }
 

@@ -4,6 +4,7 @@ import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.postgres.connection.Distance;
+import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,9 +48,9 @@ final class RecentViews {
     private @Nullable Snapshot newest;
     private long sinceNanos = System.nanoTime();
 
-    RecentViews(Connection connection, String publication) {
+    RecentViews(Connection connection, PgSettings settings) {
         this.connection = connection;
-        this.shapes = new PgTableShapes(connection, publication, PgTableShapes.Sizes.OF_PUBLISHED);
+        this.shapes = new PgTableShapes(connection, settings, PgTableShapes.Sizes.OF_PUBLISHED);
     }
 
     /** Gives up the views that are too old for this transaction. */

@@ -3,6 +3,7 @@ package dev.penstock.replicator.postgres.catalog;
 /**
  * The queries of {@link PgTableShapes}. They lock no table, as {@code pg_publication_tables} and {@code pg_partition_tree} would, so they
  * do not wait for a running migration. The first parameter of each is the publication, and the second an array of oids.
+ * Those that describe tables then have the tables and the numbers of the excluded columns.
  */
 public final class TableShapeSql {
 
@@ -27,6 +28,9 @@ public final class TableShapeSql {
     public static final String FROM_IDENTITY_INDEX = """
             from pg_index where indrelid = c.oid and indimmediate and indisvalid
                 and (c.relreplident = 'd' and indisprimary or c.relreplident = 'i' and indisreplident)""";
+
+    private static final String EXCLUDED =
+            "excluded(oid, number) as (select * from unnest(cast(? as oid[]), cast(? as int2[]))),\n";
 
     private static final String ASKED = "wanted(oid) as (select oid from asked)\n";
 
@@ -85,7 +89,9 @@ public final class TableShapeSql {
                              from pg_index where indrelid = c.oid and indisprimary) as primary_key,
                        (select not indimmediate from pg_index where indrelid = c.oid and indisprimary) as is_deferrable,
                        array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint) %s) as identity,
-                       list.numbers is not null as has_list, ancestors.*, attributes.*
+                       array(select bytes{attname} from excluded e join pg_attribute a on a.attrelid = e.oid and a.attnum = e.number
+                      where e.oid = c.oid or e.oid = any (cast(ancestors.ancestor_oids as oid[]))) as excluded,
+                list.numbers is not null as has_list, ancestors.*, attributes.*
                 from pg_class c
                 left join lateral (
                     select r.oid, nullif(to_jsonb(r) -> 'prattrs', 'null') as numbers, to_jsonb(r) ->> 'prqual' as qual
@@ -180,8 +186,8 @@ public final class TableShapeSql {
 
     TableShapeSql(int majorVersion) {
         String publication = PUBLICATION.formatted(majorVersion >= PUBLISHES_SCHEMAS ? SCHEMAS : NO_SCHEMAS);
-        asked = CatalogText.expand(publication + ASKED + SHAPES);
-        publishedOrAsked = CatalogText.expand(publication + PUBLISHED_OR_ASKED + SHAPES);
+        asked = CatalogText.expand(publication + EXCLUDED + ASKED + SHAPES);
+        publishedOrAsked = CatalogText.expand(publication + EXCLUDED + PUBLISHED_OR_ASKED + SHAPES);
         digest = publication + PUBLISHED_OR_ASKED + DIGEST;
     }
 }

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres.connection;
 
+import dev.penstock.replicator.feed.CaptureFilter;
 import java.util.function.Supplier;
 
 /**
@@ -19,7 +20,8 @@ public record PgSettings(
         String slot,
         String publication,
         long walSenderTimeoutMillis,
-        String serverType) {
+        String serverType,
+        Supplier<CaptureFilter> capture) {
 
     /** Settings for the primary: only the primary proves what the slot has. */
     public PgSettings(
@@ -30,7 +32,29 @@ public record PgSettings(
             String slot,
             String publication,
             long walSenderTimeoutMillis) {
-        this(jdbcUrl, user, password, applicationName, slot, publication, walSenderTimeoutMillis, "primary");
+        this(
+                jdbcUrl,
+                user,
+                password,
+                applicationName,
+                slot,
+                publication,
+                walSenderTimeoutMillis,
+                "primary",
+                () -> CaptureFilter.ALL);
+    }
+
+    public PgSettings capturing(Supplier<CaptureFilter> filter) {
+        return new PgSettings(
+                jdbcUrl,
+                user,
+                password,
+                applicationName,
+                slot,
+                publication,
+                walSenderTimeoutMillis,
+                serverType,
+                filter);
     }
 
     /** First host of the URL. */
@@ -41,6 +65,14 @@ public record PgSettings(
     /** Settings that accept a standby if there is no primary. */
     public PgSettings forInspection() {
         return new PgSettings(
-                jdbcUrl, user, password, applicationName, slot, publication, walSenderTimeoutMillis, "preferPrimary");
+                jdbcUrl,
+                user,
+                password,
+                applicationName,
+                slot,
+                publication,
+                walSenderTimeoutMillis,
+                "preferPrimary",
+                capture);
     }
 }

@@ -84,7 +84,7 @@ final class DocumentPlanner {
         this.settings = settings;
         this.connection = connection;
         this.lookup = new TableLookup(settings, connection);
-        this.shapes = new PgTableShapes(connection, settings.publication(), PgTableShapes.Sizes.OF_ALL);
+        this.shapes = new PgTableShapes(connection, settings, PgTableShapes.Sizes.OF_ALL);
     }
 
     DocumentSql plan() throws SQLException, SourceFault, BackfillRefused {

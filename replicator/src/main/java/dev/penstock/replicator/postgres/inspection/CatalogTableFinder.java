@@ -65,7 +65,7 @@ public final class CatalogTableFinder {
      */
     public static List<CatalogTable> find(PgSettings settings, String schema, String table) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings)) {
-            PgTableShapes shapes = new PgTableShapes(admin, settings.publication());
+            PgTableShapes shapes = new PgTableShapes(admin, settings);
             CatalogView named = shapes.describe(
                     Set.copyOf(Queries.list(admin, TABLES, row -> (int) row.getLong(1), table, schema)), List.of());
             CatalogView view = shapes.withPartitions(named);
@@ -116,7 +116,7 @@ public final class CatalogTableFinder {
                         ? Presence.ALL_EVENTS
                         : Presence.NOT_IN_DELETES;
             case GENERATED -> Presence.GENERATED;
-            case NOT_LISTED, DROPPED -> Presence.NOT_LISTED;
+            case NOT_LISTED, EXCLUDED, DROPPED -> Presence.NOT_LISTED;
         };
     }
 }

@@ -61,7 +61,7 @@ public final class ColumnFinder {
     public static Map<String, List<Column>> find(PgSettings settings, NumberForms forms) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings);
                 PreparedStatement storage = admin.prepareStatement(STORAGE)) {
-            Map<Integer, TableShape> shapes = new PgTableShapes(admin, settings.publication())
+            Map<Integer, TableShape> shapes = new PgTableShapes(admin, settings)
                     .published(Set.of()).published().stream()
                             .collect(Collectors.toMap(TableShape::oid, table -> table));
             Map<Integer, TypeDefinition> types = new PgCatalog(settings, admin)

@@ -68,7 +68,7 @@ public final class RelatedTableFinder implements AutoCloseable {
     public RelatedTableFinder(PgSettings settings) throws SourceFault {
         this.settings = settings;
         this.admin = PgConnections.admin(settings);
-        this.shapes = new PgTableShapes(admin, settings.publication());
+        this.shapes = new PgTableShapes(admin, settings);
     }
 
     /** Returns the SQL for the names of the columns with these numbers, in their order. */

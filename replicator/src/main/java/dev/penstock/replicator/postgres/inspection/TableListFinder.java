@@ -71,7 +71,7 @@ public final class TableListFinder {
     public static TableList find(PgSettings settings) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings.forInspection())) {
             List<Integer> oids = Queries.list(admin, TABLES, row -> (int) row.getLong(1), TableList.MAX_TABLES + 1);
-            PgTableShapes shapes = new PgTableShapes(admin, settings.publication());
+            PgTableShapes shapes = new PgTableShapes(admin, settings);
             CatalogView view = shapes.withPartitions(shapes.describe(Set.copyOf(oids), List.of()));
             List<TableList.Table> tables = oids.stream()
                     .flatMap(oid -> view.table(oid).stream())

@@ -67,7 +67,7 @@ public final class PgPublication {
     public PgPublication(PgSettings settings, Connection admin) {
         this.settings = settings;
         this.admin = admin;
-        this.shapes = new PgTableShapes(admin, settings.publication());
+        this.shapes = new PgTableShapes(admin, settings);
         this.relations = new CatalogDigest(admin);
     }
 

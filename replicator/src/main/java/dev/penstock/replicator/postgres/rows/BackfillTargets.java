@@ -36,7 +36,7 @@ public final class BackfillTargets {
     /** Returns each table once. A partitioned table whose events name its partitions stands for those. Blocks. */
     public static List<BackfillTarget> find(PgSettings settings, List<TableName> names) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings.forInspection())) {
-            PgTableShapes shapes = new PgTableShapes(admin, settings.publication());
+            PgTableShapes shapes = new PgTableShapes(admin, settings);
             CatalogView view = shapes.withPartitions(shapes.describe(shapes.oids(names), List.of()));
             BackfillTargets targets = new BackfillTargets(
                     settings, view, TableRights.read(admin, view.tables().keySet()));

@@ -59,7 +59,7 @@ public final class PgValueReader {
     public PgValueReader(PgSettings settings, Connection connection) {
         this.settings = settings;
         this.connection = connection;
-        this.shapes = new PgTableShapes(connection, settings.publication());
+        this.shapes = new PgTableShapes(connection, settings);
     }
 
     /** Commits an empty transaction that has an id. That waits for no standby, and Postgres flushes the WAL up to it in the background. */

@@ -101,7 +101,7 @@ public final class SourceTableReader implements AutoCloseable {
     public SourceTableReader(PgSettings settings) throws SourceFault {
         this.settings = settings;
         this.connection = PgConnections.rows(settings);
-        this.shapes = new PgTableShapes(connection, settings.publication());
+        this.shapes = new PgTableShapes(connection, settings);
     }
 
     /** Returns nothing if there is no such table. */

@@ -55,7 +55,7 @@ public final class TableLookup {
     public TableLookup(PgSettings settings, Connection connection) {
         this.settings = settings;
         this.connection = connection;
-        this.shapes = new PgTableShapes(connection, settings.publication());
+        this.shapes = new PgTableShapes(connection, settings);
         this.catalog = new PgCatalog(settings, connection);
     }
 

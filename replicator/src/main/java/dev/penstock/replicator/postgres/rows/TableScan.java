@@ -175,7 +175,7 @@ public final class TableScan implements AutoCloseable {
     /** Returns the columns of these tables that the publication does not send, each with the name of its table. */
     public List<String> unpublishedColumns(Set<Integer> oids) throws SourceFault {
         try {
-            return new PgTableShapes(connection, settings.publication())
+            return new PgTableShapes(connection, settings)
                     .describe(oids, List.of()).published().stream()
                             .flatMap(table ->
                                     table.columns(column -> column.presence() != TableShape.Presence.PUBLISHED).stream()

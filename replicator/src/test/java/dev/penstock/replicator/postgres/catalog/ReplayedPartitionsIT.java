@@ -2,6 +2,7 @@ package dev.penstock.replicator.postgres.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.testkit.TestPostgres;
@@ -19,7 +20,8 @@ class ReplayedPartitionsIT {
     private static List<Boolean> mayHaveBroughtRows(TestPostgres postgres) throws SQLException {
         TableName root = TableName.parse("public.p");
         try (Connection connection = postgres.connect()) {
-            PgTableShapes shapes = new PgTableShapes(connection, "penstock", PgTableShapes.Sizes.OF_ALL);
+            PgTableShapes shapes =
+                    new PgTableShapes(connection, "penstock", () -> CaptureFilter.ALL, PgTableShapes.Sizes.OF_ALL);
             return shapes.named(root).table(root).orElseThrow().partitions().stream()
                     .map(TableShape.Partition::mayHaveBroughtRows)
                     .toList();
