@@ -87,7 +87,7 @@ import dev.penstock.broker.protocols.sqs.operations.QueueRefusals;
 import dev.penstock.broker.protocols.sqs.operations.SqsRoutes;
 import dev.penstock.broker.protocols.sqs.query.QueryProtocol;
 import dev.penstock.expressions.settings.SettingCodec;
-import dev.penstock.replicator.flow.AcceptedGap;
+import dev.penstock.replicator.gaps.AcceptedGap;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.storage.backup.StoreSnapshot;
 import dev.penstock.storage.kv.InMemoryStore;

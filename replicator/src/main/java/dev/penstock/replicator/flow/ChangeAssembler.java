@@ -12,7 +12,10 @@ import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.MessageRenderer;
 import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.replicator.toast.UnchangedToastFetcher;
 import dev.penstock.replicator.versions.TableVersions;
+import dev.penstock.replicator.watch.Interval;
+import dev.penstock.replicator.watch.LargeTransactionWatch;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Action;
@@ -47,7 +50,7 @@ final class ChangeAssembler {
     private final BatchAssembler batches;
     private final Backfills backfills;
     private final TableVersions versions;
-    private final WholeRows wholeRows;
+    private final UnchangedToastFetcher wholeRows;
     private final Markers markers;
     private final CurrentContext context;
     private final BiFunction<String, QueueMessage, Map<String, String>> messageMarks;
@@ -77,7 +80,7 @@ final class ChangeAssembler {
             BatchAssembler batches,
             Backfills backfills,
             TableVersions versions,
-            WholeRows wholeRows,
+            UnchangedToastFetcher wholeRows,
             Markers markers,
             CurrentContext context,
             BiFunction<String, QueueMessage, Map<String, String>> messageMarks) {

@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceProbe.Health;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.watch.HealthWatch;
 import dev.penstock.storage.model.Lsn;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.replicator.gaps.AcceptedGap;
 import dev.penstock.storage.model.Failure;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -10,6 +10,7 @@ import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.versions.TableVersions.News;
+import dev.penstock.replicator.watch.MigrationWatch;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import org.slf4j.Logger;

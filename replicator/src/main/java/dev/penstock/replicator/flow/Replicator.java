@@ -1,9 +1,12 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.gaps.AcceptedGap;
+import dev.penstock.replicator.gaps.ReaderName;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.postgres.PgServer;
 import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.watch.CommitWatch;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.ClusterHistory;
 import java.time.Clock;

@@ -5,6 +5,9 @@ import dev.penstock.replicator.feed.SourceProbe.Health;
 import dev.penstock.replicator.feed.SourceProbe.WalSender;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.replicator.feed.SourceSession.SlotFacts;
+import dev.penstock.replicator.gaps.TakeoverCheck;
+import dev.penstock.replicator.watch.CoverageWatch;
+import dev.penstock.replicator.watch.StallWatch;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Lsn;
 import java.util.List;
@@ -54,10 +57,10 @@ public record SourceStatus(
     public static final String STALLED = "stalled";
 
     /** Code of a source that leaves its slot to another cluster until an operator decides. */
-    public static final String SLOT_CONTESTED = "slot_contested";
+    public static final String SLOT_CONTESTED = TakeoverCheck.SLOT_CONTESTED;
 
     /** Code of a restored source that waits to see whether another cluster comes back to its slot. */
-    public static final String SLOT_WATCHED = "slot_watched";
+    public static final String SLOT_WATCHED = TakeoverCheck.SLOT_WATCHED;
 
     /**
      * Unlike the other positions, these can fall, because the next connection may lead to another server.
@@ -68,11 +71,8 @@ public record SourceStatus(
     public record Reach(Lsn walEnd, Lsn stored) {
         public static final Reach UNKNOWN = new Reach(Lsn.ZERO, Lsn.ZERO);
 
-        /** Possible page header between the end of the last record and what Postgres reports as the end of its WAL. */
-        private static final long HEADER_BYTES = 64;
-
         public static boolean isBehind(Lsn end, Lsn reached) {
-            return end.isAfter(reached) && end.minus(reached) > HEADER_BYTES;
+            return StallWatch.isBehind(end, reached);
         }
     }
 

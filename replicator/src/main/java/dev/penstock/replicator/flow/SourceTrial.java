@@ -3,6 +3,7 @@ package dev.penstock.replicator.flow;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.ServerFacts;
+import dev.penstock.replicator.gaps.SourceIdentity;
 import dev.penstock.replicator.postgres.connection.TrialLogin;
 import dev.penstock.storage.model.SourceState;
 import java.util.Objects;

@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceProbe.Health;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
+import dev.penstock.replicator.watch.CoverageWatch;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Lsn;

@@ -2,6 +2,8 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.watch.HealthWatch;
+import dev.penstock.replicator.watch.SilenceLimit;
 import dev.penstock.storage.model.Lsn;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -8,11 +8,21 @@ import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.feed.SourceSession;
+import dev.penstock.replicator.gaps.AcceptedOmissions;
+import dev.penstock.replicator.gaps.SourceIdentity;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.toast.ReadAhead;
+import dev.penstock.replicator.toast.UnchangedToastFetcher;
 import dev.penstock.replicator.versions.TableVersions;
+import dev.penstock.replicator.watch.CommitWatch;
+import dev.penstock.replicator.watch.CoverageWatch;
+import dev.penstock.replicator.watch.HealthWatch;
+import dev.penstock.replicator.watch.MigrationWatch;
+import dev.penstock.replicator.watch.SilenceLimit;
+import dev.penstock.replicator.watch.StallWatch;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.Failure;
@@ -47,7 +57,7 @@ final class StreamingRun {
     private final ReplicatedLog log;
     private final Lsn slotAtOpening;
     private final ReadAhead feed;
-    private final WholeRows wholeRows;
+    private final UnchangedToastFetcher wholeRows;
     private final CommitOrder order;
     private final FlushTracker flushed;
     private final PendingAppends pendingAppends;
@@ -118,7 +128,7 @@ final class StreamingRun {
                 watches.migrations().requests()::add,
                 wake,
                 nowNanos);
-        this.wholeRows = new WholeRows(config.readsWholeRows(), session, feed, versions, limits.maxEventBytes());
+        this.wholeRows = new UnchangedToastFetcher(config.readsWholeRows(), session, feed, versions, limits.maxEventBytes());
         this.changes = new ChangeAssembler(
                 config.slot(),
                 order,

@@ -15,7 +15,11 @@ import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.OnlyBatches;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.render.NumberForms;
+import dev.penstock.replicator.toast.ReadAhead;
+import dev.penstock.replicator.toast.UnchangedToastFetcher;
 import dev.penstock.replicator.versions.TableVersions;
+import dev.penstock.replicator.watch.CoverageRequests;
+import dev.penstock.replicator.watch.MigrationWatch;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
@@ -176,7 +180,7 @@ class MutatedStreamTest {
                 batches,
                 none,
                 versions,
-                new WholeRows(false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0])), versions, 0),
+                new UnchangedToastFetcher(false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0])), versions, 0),
                 new Markers(
                         log,
                         batches,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.gaps.AcceptedGap;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;

@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.gaps.ReaderName;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Lsn;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.gaps.ReaderName;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;

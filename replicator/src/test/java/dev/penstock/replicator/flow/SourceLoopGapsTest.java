@@ -3,6 +3,7 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.gaps.AcceptedGap;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.SourceState;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.gaps.ReaderName;
+import dev.penstock.replicator.gaps.TakeoverCheck;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 

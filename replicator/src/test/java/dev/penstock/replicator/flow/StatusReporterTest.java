@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.watch.HealthWatch;
+import dev.penstock.replicator.watch.SilenceLimit;
 import dev.penstock.storage.model.Lsn;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,9 @@ package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.replicator.flow.ReaderName.Verdict;
+import dev.penstock.replicator.gaps.ReaderName;
+import dev.penstock.replicator.gaps.ReaderName.Verdict;
+import dev.penstock.replicator.gaps.TakeoverCheck;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.SlotClaim;
 import java.util.List;

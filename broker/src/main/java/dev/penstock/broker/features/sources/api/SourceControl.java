@@ -1,6 +1,6 @@
 package dev.penstock.broker.features.sources.api;
 
-import dev.penstock.replicator.flow.AcceptedGap;
+import dev.penstock.replicator.gaps.AcceptedGap;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

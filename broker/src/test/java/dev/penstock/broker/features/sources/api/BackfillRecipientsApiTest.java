@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.TestNode;
-import dev.penstock.replicator.flow.AcceptedGap;
+import dev.penstock.replicator.gaps.AcceptedGap;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.EventFilter;

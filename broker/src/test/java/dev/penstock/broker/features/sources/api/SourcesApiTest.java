@@ -7,7 +7,7 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
-import dev.penstock.replicator.flow.AcceptedGap;
+import dev.penstock.replicator.gaps.AcceptedGap;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
