@@ -12,12 +12,14 @@ import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.Lsn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,7 +53,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The replicator's thread calls; another one reads the rows.
  */
-public final class Backfills implements AutoCloseable {
+public final class Backfills implements SourceTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(Backfills.class);
 
@@ -85,6 +88,7 @@ public final class Backfills implements AutoCloseable {
     private final NumberForms forms;
     private final EventLimit limit;
     private final Runnable wake;
+    private final Consumer<Map<Long, BackfillWait>> shownWaits;
     private final KeylessRuns keyless;
     private final BackfillRuns runs;
     private final List<ChunkWork> works = new ArrayList<>();
@@ -99,6 +103,7 @@ public final class Backfills implements AutoCloseable {
 
     private Failure lastProblem = Failure.NONE;
 
+    /** @param shownWaits gets the causes of unusually long waits after each step, by the number of the backfill */
     public Backfills(
             ReplicatedLog log,
             SourceServer server,
@@ -106,6 +111,7 @@ public final class Backfills implements AutoCloseable {
             ChunkWriter writer,
             NumberForms forms,
             EventLimit limit,
+            Consumer<Map<Long, BackfillWait>> shownWaits,
             Runnable wake,
             long nowNanos) {
         this.log = log;
@@ -114,6 +120,7 @@ public final class Backfills implements AutoCloseable {
         this.runs = new BackfillRuns(log);
         this.forms = forms;
         this.limit = limit;
+        this.shownWaits = shownWaits;
         this.wake = wake;
         this.turns = new BackfillScheduler(log::rowsAllowed);
         this.keyless = new KeylessRuns(log);
@@ -123,7 +130,7 @@ public final class Backfills implements AutoCloseable {
 
     // ---- events of the stream ----
 
-    /** Takes note of a change that the log does not have yet. */
+    @Override
     public void changed(ChangeEvent event, TableRenderer table, PgOutputMessage.RowChange change)
             throws EventTooLargeException {
         List<BackfillRun> concerned = runs.of(table.relation());
@@ -149,6 +156,7 @@ public final class Backfills implements AutoCloseable {
         return change instanceof PgOutputMessage.Insert insert ? insert.row() : null;
     }
 
+    @Override
     public void truncated(TableRenderer table, int xid) {
         keyless.truncated(table);
         for (BackfillRun run : runs.of(table.relation())) {
@@ -169,11 +177,13 @@ public final class Backfills implements AutoCloseable {
         return reads().filter(read -> read.run == run);
     }
 
+    @Override
     public boolean awaits(String marker) {
         return works.stream().anyMatch(work -> marker.equals(work.marker()));
     }
 
     /** Places the rows of a chunk at its message, which is alone in its transaction. */
+    @Override
     public void markerArrived(String marker, TableVersions.Marker place, long nowNanos) throws SourceFault {
         // The message of an earlier leader or of an abandoned chunk matches none.
         for (ChunkWork work : List.copyOf(works)) {
@@ -219,8 +229,8 @@ public final class Backfills implements AutoCloseable {
 
     // ---- chunks ----
 
-    /** Continues as far as possible without waiting. */
-    public void step(long nowNanos) {
+    @Override
+    public void step(Lsn passed, long nowNanos) {
         for (ChunkWork work : List.copyOf(works)) {
             if (works.contains(work)) {
                 advance(work, nowNanos);
@@ -230,6 +240,7 @@ public final class Backfills implements AutoCloseable {
         if (hasRoom() && nowNanos - notBeforeNanos >= 0) {
             begin(nowNanos);
         }
+        shownWaits.accept(waits.shown(nowNanos));
     }
 
     private void advance(ChunkWork now, long nowNanos) {
@@ -246,12 +257,7 @@ public final class Backfills implements AutoCloseable {
         }
     }
 
-    /** Causes of unusually long waits, by number of the backfill. */
-    public Map<Long, BackfillWait> waits(long nowNanos) {
-        return waits.shown(nowNanos);
-    }
-
-    /** Time until the next step if nothing wakes the caller. */
+    @Override
     public long restNanos(long nowNanos) {
         return hasRoom() ? notBeforeNanos - nowNanos : Long.MAX_VALUE;
     }
@@ -399,6 +405,7 @@ public final class Backfills implements AutoCloseable {
 
     @Override
     public void close() {
+        shownWaits.accept(Map.of());
         works.clear();
         reader.disconnect();
     }

@@ -5,11 +5,13 @@ import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Runs a builder for each definition while one connection streams, and places their documents in the log. For the source's thread. */
-public final class DocumentBuilders implements AutoCloseable {
+public final class DocumentBuilders implements SourceTask {
 
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -53,7 +55,8 @@ public final class DocumentBuilders implements AutoCloseable {
         this.nextCheckNanos = nowNanos;
     }
 
-    public void step(long nowNanos) {
+    @Override
+    public void step(Lsn passed, long nowNanos) {
         if (nowNanos - nextCheckNanos >= 0) {
             nextCheckNanos = nowNanos + CHECK_NANOS;
             log.documents().ifPresent(documents -> followDefinitions(documents, nowNanos));
@@ -89,15 +92,18 @@ public final class DocumentBuilders implements AutoCloseable {
         builders.forEach(BuilderThread::hurry);
     }
 
+    @Override
     public void logGrew() {
         builders.forEach(BuilderThread::wake);
     }
 
+    @Override
     public boolean awaits(String marker) {
         return builders.stream().anyMatch(builder -> builder.outbox().awaits(marker));
     }
 
     /** The marker was alone in its transaction, which becomes that of the documents. */
+    @Override
     public void markerArrived(String marker, TableVersions.Marker place, long nowNanos) {
         for (BuilderThread builder : builders) {
             builder.outbox().markerArrived(marker, write -> place(write, place, nowNanos));

@@ -1,6 +1,5 @@
 package dev.penstock.replicator.flow;
 
-import dev.penstock.replicator.backfill.Backfills;
 import dev.penstock.replicator.envelope.QueueMessage;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.RowReader;
@@ -12,6 +11,7 @@ import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.MessageRenderer;
 import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.toast.UnchangedToastFetcher;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.watch.Interval;
@@ -26,6 +26,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TransactionContext;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -48,11 +49,11 @@ final class ChangeAssembler {
     private final JsonBytes out;
     private final EventLimit limit;
     private final BatchAssembler batches;
-    private final Backfills backfills;
+    private final List<SourceTask> tasks;
     private final TableVersions versions;
-    private final UnchangedToastFetcher wholeRows;
-    private final Markers markers;
-    private final CurrentContext context;
+    private final UnchangedToastFetcher toast;
+    private final RestoreDivergence divergence;
+    private final CurrentContext context = new CurrentContext();
     private final BiFunction<String, QueueMessage, Map<String, String>> messageMarks;
     private final LargeTransactionWatch large = new LargeTransactionWatch();
     private final Interval types = new Interval();
@@ -76,25 +77,22 @@ final class ChangeAssembler {
             CommitOrder order,
             RelationCache relations,
             JsonBytes out,
-            EventLimit limit,
-            BatchAssembler batches,
-            Backfills backfills,
-            TableVersions versions,
-            UnchangedToastFetcher wholeRows,
-            Markers markers,
-            CurrentContext context,
+            ConnectionOutput output,
+            List<SourceTask> tasks,
+            UnchangedToastFetcher toast,
+            RestoreDivergence divergence,
             BiFunction<String, QueueMessage, Map<String, String>> messageMarks) {
         this.slot = slot;
         this.order = order;
         this.relations = relations;
         this.out = out;
-        this.limit = limit;
-        this.batches = batches;
-        this.backfills = backfills;
-        this.versions = versions;
-        this.wholeRows = wholeRows;
-        this.markers = markers;
-        this.context = context;
+        this.limit = output.limit();
+        this.batches = output.batches();
+        this.versions = output.versions();
+        this.tasks = tasks;
+        this.toast = toast;
+        this.divergence = divergence;
+
         this.messageMarks = messageMarks;
     }
 
@@ -165,17 +163,17 @@ final class ChangeAssembler {
             case PgOutputMessage.Commit commit -> commit(commit, nowNanos);
             case Relation relation -> {
                 partitions.announce(relation);
-                wholeRows.announced(relation);
+                toast.announced(relation);
                 relations.announce(relation, xid);
                 if (!order.isBeforeKnownMessage()) {
-                    markers.announced(relations.table(relation.oid()), commitLsn, xid, nowNanos);
+                    divergence.announced(relations.table(relation.oid()), commitLsn, xid, nowNanos);
                 }
             }
             case PgOutputMessage.Truncate truncate -> {
                 partitions.truncated();
                 for (int oid : truncate.relations()) {
                     TableRenderer table = relations.table(oid);
-                    backfills.truncated(table, xid);
+                    tasks.forEach(task -> task.truncated(table, xid));
                     if (advance(nowNanos)) {
                         versions.truncated(table, xid);
                         versions.before(table, at, commitMicros, xid, nowNanos);
@@ -199,7 +197,7 @@ final class ChangeAssembler {
 
     private void add(PgOutputMessage.RowChange change, TableRenderer announced, long nowNanos)
             throws SourceFault, MalformedMessageException {
-        waiting = wholeRows.mustWait(change, xid, nowNanos) ? change : null;
+        waiting = toast.mustWait(change, xid, nowNanos) ? change : null;
         if (waiting != null) {
             return;
         }
@@ -213,14 +211,16 @@ final class ChangeAssembler {
                 versions.before(table, at, commitMicros, xid, nowNanos);
                 event = table.render(at, commitMicros, xid, change);
             }
-            if (!wholeRows.read(event, table, change)) {
+            if (!toast.read(event, table, change)) {
                 waiting = change;
                 return;
             }
-            event = wholeRows.completed(event, table, change);
+            event = toast.completed(event, table, change);
             limit.report(event);
             batches.add(context.addTo(event), nowNanos);
-            backfills.changed(event, table, change);
+            for (SourceTask task : tasks) {
+                task.changed(event, table, change);
+            }
         } catch (EventTooLargeException e) {
             String name =
                     announced.relation().schema() + "." + announced.relation().name();
@@ -242,7 +242,7 @@ final class ChangeAssembler {
         }
         at = order.ofCommit(begin.commitLsn(), begin.commitMicros());
         if (!at.commitLsn().equals(begin.commitLsn()) && order.isNew(at)) {
-            markers.beforeShifted(at.commitLsn(), nowNanos);
+            divergence.beforeShifted(at.commitLsn(), nowNanos);
         }
         inTransaction = true;
         commitLsn = begin.commitLsn();
@@ -263,7 +263,10 @@ final class ChangeAssembler {
         context.clear();
         batches.endTransaction(commit.endLsn(), nowNanos);
         if (marker != null && ordinal < 0) {
-            markers.arrived(marker, new TableVersions.Marker(at, commitMicros, xid, commit.endLsn()), nowNanos);
+            TableVersions.Marker place = new TableVersions.Marker(at, commitMicros, xid, commit.endLsn());
+            for (SourceTask task : tasks) {
+                task.markerArrived(marker, place, nowNanos);
+            }
         }
         received = received.max(commit.endLsn());
     }
@@ -274,7 +277,7 @@ final class ChangeAssembler {
             marker = new String(
                     message.bytes(), message.start(), message.end() - message.start(), StandardCharsets.UTF_8);
             if (inTransaction && ordinal < 0 && order.isNew(SourcePosition.firstOf(at.epoch(), at.commitLsn()))) {
-                markers.announced(marker, nowNanos);
+                divergence.announced(marker, nowNanos);
             }
             return;
         }
@@ -292,7 +295,7 @@ final class ChangeAssembler {
         }
         SourcePosition own = order.ofMessage(message.lsn());
         if (order.isNew(own)) {
-            markers.beforeShifted(own.commitLsn(), nowNanos);
+            divergence.beforeShifted(own.commitLsn(), nowNanos);
             commitLsn = message.lsn(); // named if the message is too large
             addMessage(message, own, feed.sendMicros(), 0, nowNanos);
             batches.endTransaction(message.lsn(), nowNanos);

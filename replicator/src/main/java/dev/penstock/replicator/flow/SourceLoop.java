@@ -2,6 +2,9 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.backfill.Backfills;
+import dev.penstock.replicator.backfill.ChunkWriter;
+import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceServer;
@@ -13,8 +16,11 @@ import dev.penstock.replicator.gaps.GapProof;
 import dev.penstock.replicator.gaps.GapRecording;
 import dev.penstock.replicator.gaps.ReaderName;
 import dev.penstock.replicator.gaps.TakeoverCheck;
+import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.tasks.SourceTask;
+import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.watch.CommitWatch;
 import dev.penstock.replicator.watch.CoverageRequests;
 import dev.penstock.replicator.watch.CoverageWatch;
@@ -28,6 +34,7 @@ import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceState;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +66,8 @@ final class SourceLoop {
     private final SourceConfig config;
     private final ReplicatedLog log;
     private final SourceServer server;
-    private final StreamingRun.RowReading rows;
+    private final Executor reading;
+    private final MigrationWatch.Probing catalog;
     private final StreamingRun.Watches watches;
     private final TakeoverCheck takeoverCheck;
     private final Clock clock;
@@ -116,12 +124,13 @@ final class SourceLoop {
         this.config = config;
         this.log = log;
         this.server = server;
-        this.rows = new StreamingRun.RowReading(server, reading);
+        this.reading = reading;
         SourceProbe probe = server.probe();
+        this.catalog = new MigrationWatch.Probing(probe, asking, new CoverageRequests());
         this.watches = new StreamingRun.Watches(
                 new HealthWatch(probe, asking, wake),
                 new CoverageWatch(probe, asking, config, log, wake),
-                new MigrationWatch.Probing(probe, asking, new CoverageRequests()),
+                
                 new SilenceLimit(),
                 new CommitWatch(probe, asking, wake));
         this.takeoverCheck =
@@ -151,7 +160,7 @@ final class SourceLoop {
         if (status().state() != SourceStatus.State.STREAMING) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<Void> done = watches.migrations().requests().add();
+        CompletableFuture<Void> done = catalog.requests().add();
         wake.run();
         return done;
     }
@@ -264,7 +273,10 @@ final class SourceLoop {
         if (opened == null) {
             return AWAIT_NANOS;
         }
-        run = new StreamingRun(config, log, opened, required(session), rows, watches, out, board, wake, nowNanos);
+        SourceSession connected = required(session);
+        ConnectionOutput output = ConnectionOutput.open(config, log, opened.state(), connected, wake);
+        run = new StreamingRun(
+                config, log, opened, connected, output, tasks(output, nowNanos), watches, out, board, wake, nowNanos);
         phase = Phase.STREAMING;
         takeoverAttempts = 0;
         LOG.info(
@@ -274,6 +286,26 @@ final class SourceLoop {
                 opened.state().bound(),
                 opened.state().last());
         return 0;
+    }
+
+    private List<SourceTask> tasks(ConnectionOutput output, long nowNanos) {
+        BatchAssembler batches = output.batches();
+        TableVersions versions = output.versions();
+        ChunkWriter chunks = new ChunkWriter(log, batches, output.pendingAppends(), versions);
+        DocumentBuilders documents = new DocumentBuilders(
+                log,
+                () -> server.documents(config.numbers(), config.limits().maxEventBytes()),
+                batches,
+                output.pendingAppends(),
+                versions,
+                catalog.requests()::add,
+                wake,
+                nowNanos);
+        return List.of(
+                new Backfills(
+                        log, server, reading, chunks, config.numbers(), output.limit(), board::backfillWaits, wake, nowNanos),
+                documents,
+                new MigrationWatch(catalog, log, versions, batches, documents::hurry, wake));
     }
 
     private long stream(long nowNanos) throws SourceFault {
@@ -444,7 +476,7 @@ final class SourceLoop {
         return AWAIT_NANOS;
     }
 
-    /** Also ends the builders of documents. */
+    /** Also ends the tasks of the connection. */
     void disconnect() {
         opener = null;
         acceptance = null;

@@ -1,26 +1,20 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.backfill.Backfills;
-import dev.penstock.replicator.backfill.ChunkWriter;
-import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.gaps.AcceptedOmissions;
 import dev.penstock.replicator.gaps.SourceIdentity;
 import dev.penstock.replicator.log.BatchAssembler;
-import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.toast.ReadAhead;
 import dev.penstock.replicator.toast.UnchangedToastFetcher;
-import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.watch.CommitWatch;
 import dev.penstock.replicator.watch.CoverageWatch;
 import dev.penstock.replicator.watch.HealthWatch;
-import dev.penstock.replicator.watch.MigrationWatch;
 import dev.penstock.replicator.watch.SilenceLimit;
 import dev.penstock.replicator.watch.StallWatch;
 import dev.penstock.storage.json.JsonBytes;
@@ -28,9 +22,8 @@ import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;
-import java.util.Map;
+import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +50,13 @@ final class StreamingRun {
     private final ReplicatedLog log;
     private final Lsn slotAtOpening;
     private final ReadAhead feed;
-    private final UnchangedToastFetcher wholeRows;
+    private final UnchangedToastFetcher toast;
     private final CommitOrder order;
     private final FlushTracker flushed;
     private final PendingAppends pendingAppends;
     private final BatchAssembler batches;
     private final ChangeAssembler changes;
-    private final Backfills backfills;
-    private final DocumentBuilders documents;
-    private final MigrationWatch migrations;
+    private final List<SourceTask> tasks;
     private final IdleSlotAdvance idleAdvance;
     private final StatusReporter reporter;
     private final Watches watches;
@@ -88,14 +79,15 @@ final class StreamingRun {
             ReplicatedLog log,
             SourceOpener.Opened opened,
             SourceSession session,
-            RowReading rows,
+            ConnectionOutput output,
+            List<SourceTask> tasks,
             Watches watches,
             JsonBytes out,
             StatusBoard board,
             Runnable wake,
             long nowNanos) {
         SourceConfig.Limits limits = config.limits();
-        EventLimit eventLimit = EventLimit.of(config, log);
+        
         this.state = opened.state();
         this.omissions = new AcceptedOmissions(state, opened.walEnd());
         this.log = log;
@@ -105,42 +97,19 @@ final class StreamingRun {
         this.board = board;
         this.wake = wake;
         this.flushed = new FlushTracker(state.bound());
-        this.pendingAppends = new PendingAppends(log, limits.maxOutstandingBytes(), state.last(), wake);
-        this.batches = new BatchAssembler(config.name(), state.database(), limits, state.last(), pendingAppends);
-        TableVersions versions = new TableVersions(
-                log, session, batches, SourceIdentity.parse(state.systemId()).systemId());
-        this.migrations = new MigrationWatch(watches.migrations(), log, versions, batches, wake);
-        this.backfills = new Backfills(
-                log,
-                rows.server(),
-                rows.executor(),
-                new ChunkWriter(log, batches, pendingAppends, versions),
-                config.numbers(),
-                eventLimit,
-                wake,
-                nowNanos);
-        this.documents = new DocumentBuilders(
-                log,
-                () -> rows.server().documents(config.numbers(), limits.maxEventBytes()),
-                batches,
-                pendingAppends,
-                versions,
-                watches.migrations().requests()::add,
-                wake,
-                nowNanos);
-        this.wholeRows = new UnchangedToastFetcher(config.readsWholeRows(), session, feed, versions, limits.maxEventBytes());
+        this.pendingAppends = output.pendingAppends();
+        this.batches = output.batches();
+        this.tasks = tasks;
+        this.toast = new UnchangedToastFetcher(config.readsWholeRows(), session, feed, output.versions(), limits.maxEventBytes());
         this.changes = new ChangeAssembler(
                 config.slot(),
                 order,
-                new RelationCache(session, config.numbers(), out, eventLimit),
+                new RelationCache(session, config.numbers(), out, output.limit()),
                 out,
-                eventLimit,
-                batches,
-                backfills,
-                versions,
-                wholeRows,
-                new Markers(log, batches, pendingAppends, backfills, documents, versions, migrations, opened.walEnd()),
-                new CurrentContext(),
+                output,
+                tasks,
+                toast,
+                new RestoreDivergence(log, output, tasks, opened.walEnd()),
                 log::messageMarks);
         this.idleAdvance = new IdleSlotAdvance(log, wake, nowNanos);
         this.reporter = new StatusReporter(feed, flushed, watches.silence(), limits.walSenderTimeoutMillis());
@@ -169,13 +138,7 @@ final class StreamingRun {
         gotData = false;
         int taken = readable ? read(nowNanos) : 0;
         boolean drained = readable && taken < MESSAGES_PER_STEP;
-        backfills.step(nowNanos);
-        if (migrations.takeRequested()) {
-            documents.hurry(nowNanos);
-        }
-        documents.step(nowNanos);
-        migrations.step(written(), nowNanos);
-        board.backfillWaits(backfills.waits(nowNanos));
+        tasks.forEach(task -> task.step(written(), nowNanos));
         batches.expectGroups(batches.isCollecting() && log.expectsGroups());
         batches.closeIfDue(drained, pendingAppends.isEmpty(), nowNanos);
         if (drained && nothingPending()) {
@@ -223,8 +186,8 @@ final class StreamingRun {
 
     /** Does what the last message and the last reads of values have left to do, and returns whether the next message may follow. */
     private boolean resume(long nowNanos) throws SourceFault {
-        wholeRows.step();
-        board.unreadValues(wholeRows.causes(nowNanos));
+        toast.step();
+        board.unreadValues(toast.causes(nowNanos));
         if (!pendingAppends.isFull()) {
             changes.resume(nowNanos);
         }
@@ -237,9 +200,12 @@ final class StreamingRun {
 
     /** Time until the next check is due if nothing arrives. */
     private long restNanos(long nowNanos) {
-        long due = Math.min(batches.restNanos(nowNanos), backfills.restNanos(nowNanos));
+        long due = batches.restNanos(nowNanos);
+        for (SourceTask task : tasks) {
+            due = Math.min(due, task.restNanos(nowNanos));
+        }
         due = Math.min(due, reporter.restNanos(replyRequested, lastMessageNanos, nowNanos));
-        due = Math.min(due, wholeRows.restNanos(nowNanos));
+        due = Math.min(due, toast.restNanos(nowNanos));
         due = Math.min(due, watches.coverage().restNanos(nowNanos));
         return Math.max(SHORTEST_REST_NANOS, Math.min(due, LONGEST_REST_NANOS));
     }
@@ -279,19 +245,14 @@ final class StreamingRun {
     record Watches(
             HealthWatch health,
             CoverageWatch coverage,
-            MigrationWatch.Probing migrations,
+            
             SilenceLimit silence,
             CommitWatch commits) {}
 
-    /** Server and thread for the rows of backfills. */
-    record RowReading(SourceServer server, Executor executor) {}
-
-    /** Closes the server's connection for rows, if there is one. */
+    /** Also ends the tasks. */
     void close() {
         watches.commits().storedUpTo(Lsn.ZERO);
-        board.backfillWaits(Map.of());
-        backfills.close();
-        documents.close();
+        tasks.forEach(SourceTask::close);
         feed.close();
     }
 
@@ -305,7 +266,7 @@ final class StreamingRun {
         while (stored != null) {
             accepted = true;
             flushed.stored(stored.endLsn());
-            documents.logGrew();
+            tasks.forEach(SourceTask::logGrew);
             stored = pendingAppends.takeStored();
         }
         Lsn idle = idleAdvance.takeAccepted();

@@ -4,6 +4,7 @@ import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.versions.TableVersions.News;
 import dev.penstock.storage.model.Lsn;
@@ -12,13 +13,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the catalog at intervals, for the tables and migrations that no row has announced. It stores what it finds when the stream has
  * passed that moment, which a marker in the WAL tells. For one connection and one thread.
  */
-public final class MigrationWatch {
+public final class MigrationWatch implements SourceTask {
 
     /** A marker with this beginning never gets events. */
     public static final String QUIET_MARKER = "tables:";
@@ -38,13 +40,14 @@ public final class MigrationWatch {
     private final TableVersions versions;
     private final BatchAssembler batches;
     private final CoverageRequests requests;
+    private final LongConsumer onRequest;
     private final BackgroundProbe<Optional<Look>> reading;
     private final BackgroundProbe<Boolean> marking;
     private final Interval pace = new Interval();
 
     private Set<Integer> lastAsked = Set.of();
     private boolean isUpToDate;
-    private boolean wasRequested;
+    
 
     /** The look that the stream has yet to pass. */
     private @Nullable Look waiting;
@@ -57,9 +60,11 @@ public final class MigrationWatch {
     /** The requests that are being served end when the log has the version with this number. */
     private int awaitedNumber;
 
-    public MigrationWatch(Probing probing, ReplicatedLog log, TableVersions versions, BatchAssembler batches, Runnable wake) {
+    /** @param onRequest gets the time when a look begins that somebody has asked for, as each wait for documents or timers does */
+    public MigrationWatch(Probing probing, ReplicatedLog log, TableVersions versions, BatchAssembler batches, LongConsumer onRequest, Runnable wake) {
         this.probe = probing.probe();
         this.requests = probing.requests();
+        this.onRequest = onRequest;
         this.log = log;
         this.versions = versions;
         this.batches = batches;
@@ -70,7 +75,7 @@ public final class MigrationWatch {
     /** What outlives a connection. */
     public record Probing(SourceProbe probe, Executor thread, CoverageRequests requests) {}
 
-    /** @param passed the stream has delivered all transactions up to here */
+    @Override
     public void step(Lsn passed, long nowNanos) {
         if (!batches.mayCloseVersions()) {
             return;
@@ -93,20 +98,15 @@ public final class MigrationWatch {
         if (isFree
                 && (requests.areWaiting()
                         || pace.isDue(Math.max(INTERVAL_NANOS, lastAsked.size() * NANOS_PER_TABLE), nowNanos))) {
-            ask();
+            ask(nowNanos);
         }
     }
 
-    /** Returns whether somebody has asked for a look since the last call, as each wait for documents or timers does. */
-    public boolean takeRequested() {
-        boolean result = wasRequested;
-        wasRequested = false;
-        return result;
-    }
-
-    private void ask() {
+    private void ask(long nowNanos) {
         requests.begin();
-        wasRequested |= requests.areServed();
+        if (requests.areServed()) {
+            onRequest.accept(nowNanos);
+        }
         Set<Integer> asked = versions.oids();
         // A table that has come and gone since the last look has a version, but leaves the catalog as it was.
         boolean onlyIfAltered = isUpToDate && lastAsked.containsAll(asked);
@@ -156,11 +156,13 @@ public final class MigrationWatch {
         }
     }
 
+    @Override
     public boolean awaits(String content) {
         return waiting != null && !marker.isEmpty() && marker.equals(content);
     }
 
     /** A marker only tells a place. Any role can write one, but nothing in it is believed. */
+    @Override
     public void markerArrived(String content, TableVersions.Marker place, long nowNanos) {
         if (waiting != null && awaits(content)) {
             versions.store(
@@ -172,4 +174,7 @@ public final class MigrationWatch {
             isUpToDate = false;
         }
     }
+
+    @Override
+    public void close() {}
 }

@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.backfill.Backfills;
-import dev.penstock.replicator.backfill.ChunkWriter;
-import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.OnlyBatches;
@@ -18,8 +14,6 @@ import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.toast.ReadAhead;
 import dev.penstock.replicator.toast.UnchangedToastFetcher;
 import dev.penstock.replicator.versions.TableVersions;
-import dev.penstock.replicator.watch.CoverageRequests;
-import dev.penstock.replicator.watch.MigrationWatch;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
@@ -70,8 +64,7 @@ class MutatedStreamTest {
     private final List<byte[]> captured = captured();
     private final JsonBytes out = new JsonBytes(1 << 20);
     private final FakeReplicatedLog log = new FakeReplicatedLog("main", FakeReplicatedLog.DIRECT);
-    private final SourceServer server =
-            new FakeWalsender(new SplittableRandom(1), confirmed -> {}).serverFor("penstock:cluster:n1:1");
+
     private long events;
     private BatchAssembler batches = batches();
 
@@ -154,51 +147,20 @@ class MutatedStreamTest {
         batches = batches();
         PendingAppends pending = new PendingAppends(log, 1, SourcePosition.ORIGIN, () -> {});
         TableVersions versions = new TableVersions(log, new CapturedSession(), batches, "1");
-        MigrationWatch migrations = new MigrationWatch(
-                new MigrationWatch.Probing(server.probe(), Runnable::run, new CoverageRequests()),
-                log,
-                versions,
-                batches,
-                () -> {});
+
         EventLimit limit = new EventLimit(1 << 20, Optional.empty(), log);
-        Backfills none = new Backfills(
-                log,
-                server,
-                Runnable::run,
-                new ChunkWriter(log, batches, pending, versions),
-                NumberForms.USUAL,
-                limit,
-                () -> {},
-                0);
+        ConnectionOutput output = new ConnectionOutput(pending, batches, versions, limit);
         RelationCache relations = new RelationCache(new CapturedSession(), NumberForms.USUAL, out, limit);
         return new ChangeAssembler(
                 "penstock",
                 new CommitOrder(SourceState.intended("main", 1, "shop", "penstock", "penstock"), Optional.empty()),
                 relations,
                 out,
-                limit,
-                batches,
-                none,
-                versions,
-                new UnchangedToastFetcher(false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0])), versions, 0),
-                new Markers(
-                        log,
-                        batches,
-                        pending,
-                        none,
-                        new DocumentBuilders(
-                                log,
-                                () -> server.documents(NumberForms.USUAL, 1 << 20),
-                                batches,
-                                pending,
-                                versions,
-                                new CoverageRequests()::add,
-                                () -> {},
-                                0),
-                        versions,
-                        migrations,
-                        Lsn.ZERO),
-                new CurrentContext(),
+                output,
+                List.of(),
+                new UnchangedToastFetcher(
+                        false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0])), versions, 0),
+                new RestoreDivergence(log, output, List.of(), Lsn.ZERO),
                 (prefix, message) -> message.marks());
     }
 

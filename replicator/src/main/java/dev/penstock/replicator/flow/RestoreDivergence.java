@@ -1,36 +1,35 @@
 package dev.penstock.replicator.flow;
 
-import dev.penstock.replicator.backfill.Backfills;
-import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.versions.TableVersions.News;
 import dev.penstock.replicator.watch.MigrationWatch;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes each marker of the stream to the one that wrote it. It also ends the retracing of a restored stream where the lost cluster may
- * have stored events that Postgres does not send: at a marker of that cluster, or at a migration. One thread.
+ * After a restore, stops reusing the old cluster's offsets at the first point where its log may differ. That is a marker of the old
+ * cluster, or a migration, because there it may have stored events that Postgres does not send. One thread.
  */
-final class Markers {
+final class RestoreDivergence {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Markers.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreDivergence.class);
 
     private final ReplicatedLog log;
     private final BatchAssembler batches;
     private final PendingAppends pendingAppends;
-    private final Backfills backfills;
-    private final DocumentBuilders documents;
+    private final List<SourceTask> tasks;
     private final TableVersions versions;
-    private final MigrationWatch migrations;
+    
 
     /** The end of the WAL when the connection began. A lost cluster has read nothing beyond it. */
     private final Lsn walEnd;
@@ -38,22 +37,12 @@ final class Markers {
     /** Whether a lost cluster may have had first versions that this one lacks, against which it saw migrations. */
     private boolean mayLackVersions;
 
-    Markers(
-            ReplicatedLog log,
-            BatchAssembler batches,
-            PendingAppends pendingAppends,
-            Backfills backfills,
-            DocumentBuilders documents,
-            TableVersions versions,
-            MigrationWatch migrations,
-            Lsn walEnd) {
+    RestoreDivergence(ReplicatedLog log, ConnectionOutput output, List<SourceTask> tasks, Lsn walEnd) {
         this.log = log;
-        this.batches = batches;
-        this.pendingAppends = pendingAppends;
-        this.backfills = backfills;
-        this.documents = documents;
-        this.versions = versions;
-        this.migrations = migrations;
+        this.batches = output.batches();
+        this.pendingAppends = output.pendingAppends();
+        this.versions = output.versions();
+        this.tasks = tasks;
         this.walEnd = walEnd;
     }
 
@@ -64,9 +53,7 @@ final class Markers {
         }
         if (content.startsWith(MigrationWatch.QUIET_MARKER)) {
             mayLackVersions = true;
-        } else if (!backfills.awaits(content)
-                && !documents.awaits(content)
-                && !migrations.awaits(content)
+        } else if (tasks.stream().noneMatch(task -> task.awaits(content))
                 && log.retraces()) {
             diverge(nowNanos);
         }
@@ -91,13 +78,6 @@ final class Markers {
             diverge(nowNanos);
             throw new SourceFault.Retry("log_moved", "the offsets of the restored stream jump at " + lsn);
         }
-    }
-
-    /** The marker was alone in its transaction. */
-    void arrived(String content, TableVersions.Marker place, long nowNanos) throws SourceFault {
-        backfills.markerArrived(content, place, nowNanos);
-        documents.markerArrived(content, place, nowNanos);
-        migrations.markerArrived(content, place, nowNanos);
     }
 
     private void diverge(long nowNanos) {
