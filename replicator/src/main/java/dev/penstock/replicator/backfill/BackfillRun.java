@@ -2,7 +2,7 @@ package dev.penstock.replicator.backfill;
 
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SnapshotGate;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableName;
@@ -19,7 +19,7 @@ final class BackfillRun {
 
     final TableName table;
     final SnapshotGate gate = new SnapshotGate();
-    private final ReplicatedLog log;
+    private final BackfillLog log;
     private MovedRows moved = new MovedRows();
     private Optional<String> terms = Optional.empty();
     private boolean knowsEarlierMoves;
@@ -34,7 +34,7 @@ final class BackfillRun {
     /** The changes that arrive from now on get this stored offset or a later one. */
     private long offset;
 
-    BackfillRun(BackfillState of, ReplicatedLog log) {
+    BackfillRun(BackfillState of, BackfillLog log) {
         this.table = new TableName(of.schema(), of.table());
         this.log = log;
         this.progress = Checkpoint.progressOf(of);
@@ -82,14 +82,14 @@ final class BackfillRun {
         return moved.isIncomplete() || !terms.orElse(present).equals(present);
     }
 
-    ReplicatedLog.Chunk beginAgain(BackfillState of) {
+    BackfillLog.Chunk beginAgain(BackfillState of) {
         isAtEnd = false;
         progress = 0;
-        return new ReplicatedLog.Chunk(of.id(), of.chunks(), new byte[0], 0, of.estimate(), false);
+        return new BackfillLog.Chunk(of.id(), of.chunks(), new byte[0], 0, of.estimate(), false);
     }
 
     /** Notes that the events of a chunk are sent, and returns the progress that is stored with them. */
-    ReplicatedLog.Chunk advance(ChunkWork work, ReadRows rows, List<ChangeEvent> sent, String present) {
+    BackfillLog.Chunk advance(ChunkWork work, ReadRows rows, List<ChangeEvent> sent, String present) {
         List<MovedRows.Move> lookedFor = work.read.plan.moves();
         moved.remove(sent, rows.complete() ? lookedFor : List.of());
         if (lookedFor.isEmpty()) {
@@ -107,7 +107,7 @@ final class BackfillRun {
         Checkpoint next = new Checkpoint(
                 lookedFor.isEmpty() ? rows.cursor() : Checkpoint.of(work.of).rows(),
                 Optional.of(new Checkpoint.Basis(present, moved.firstOffset().orElse(offset), progress)));
-        return new ReplicatedLog.Chunk(
+        return new BackfillLog.Chunk(
                 work.of.id(),
                 work.of.chunks(),
                 next.bytes(),

@@ -1,6 +1,6 @@
 package dev.penstock.replicator.backfill;
 
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.TableName;
@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 
 /** The runs of all unfinished backfills. A paused one has a run too, because its rows go on changing. Replicator thread only. */
 final class BackfillRuns {
-    private final ReplicatedLog log;
+    private final BackfillLog log;
     private final Map<Long, BackfillRun> byId = new HashMap<>();
     private Map<TableName, List<BackfillRun>> byTable = Map.of();
 
     /** It must be made before the connection's first change, so that a run finds each change here or in the log. */
-    BackfillRuns(ReplicatedLog log) {
+    BackfillRuns(BackfillLog log) {
         this.log = log;
         refresh();
     }
@@ -24,20 +24,13 @@ final class BackfillRuns {
     /** Follows the log, and returns the backfills of tables that are running. */
     List<BackfillState> refresh() {
         List<BackfillState> unfinished = log.backfills().stream()
-                .filter(one -> !one.phase().isOver() && !isOfDocuments(one))
+                .filter(one -> !one.phase().isOver() && !log.isOfDocuments(one))
                 .toList();
         byId.keySet().retainAll(unfinished.stream().map(BackfillState::id).collect(Collectors.toSet()));
         byTable = unfinished.stream().map(this::of).collect(Collectors.groupingBy(run -> run.table));
         return unfinished.stream()
                 .filter(one -> one.phase() == BackfillState.Phase.RUNNING)
                 .toList();
-    }
-
-    private boolean isOfDocuments(BackfillState one) {
-        return log.documents()
-                .flatMap(documents -> documents.definition(one.table()))
-                .filter(state -> state.definition().table().schema().equals(one.schema()))
-                .isPresent();
     }
 
     BackfillRun of(BackfillState backfill) {

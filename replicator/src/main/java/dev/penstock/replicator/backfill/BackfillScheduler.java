@@ -1,5 +1,6 @@
 package dev.penstock.replicator.backfill;
 
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.BackfillState;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ public final class BackfillScheduler {
 
     private boolean isAllowed(BackfillState one, long nowNanos) {
         if (waitNanos(one, nowNanos) <= 0 && rowsAllowed.applyAsInt(one) == 0) {
-            groupNotBeforeNanos.put(one.groupId(), nowNanos + ReplicatedLog.PACE_CHECK_NANOS);
+            groupNotBeforeNanos.put(one.groupId(), nowNanos + BackfillLog.PACE_CHECK_NANOS);
         }
         return waitNanos(one, nowNanos) <= 0;
     }

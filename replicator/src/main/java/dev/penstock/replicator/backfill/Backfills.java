@@ -5,9 +5,9 @@ import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.Outcomes;
-import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.render.NumberForms;
@@ -82,7 +82,7 @@ public final class Backfills implements SourceTask {
     private static final BackfillWait BEHIND =
             BackfillWait.usual("waits for the source to read the changes before it: the source is behind");
 
-    private final ReplicatedLog log;
+    private final BackfillLog log;
     private final AsyncRowReader reader;
     private final ChunkWriter writer;
     private final NumberForms forms;
@@ -105,7 +105,7 @@ public final class Backfills implements SourceTask {
 
     /** @param shownWaits gets the causes of unusually long waits after each step, by the number of the backfill */
     public Backfills(
-            ReplicatedLog log,
+            BackfillLog log,
             SourceServer server,
             Executor reading,
             ChunkWriter writer,

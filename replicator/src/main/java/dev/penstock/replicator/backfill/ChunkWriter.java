@@ -1,9 +1,10 @@
 package dev.penstock.replicator.backfill;
 
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.PendingAppends;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ChangeEvent;
@@ -24,13 +25,12 @@ public final class ChunkWriter {
     /** @param hasBatch the log refuses any later batch unless it has stored this one, so the next chunk need not wait */
     record Proposal(CompletableFuture<?> stored, boolean hasBatch) {}
 
-    private final ReplicatedLog log;
+    private final BackfillLog log;
     private final BatchAssembler batches;
     private final PendingAppends pendingAppends;
     private final TableVersions versions;
 
-    public ChunkWriter(
-            ReplicatedLog log, BatchAssembler batches, PendingAppends pendingAppends, TableVersions versions) {
+    public ChunkWriter(BackfillLog log, BatchAssembler batches, PendingAppends pendingAppends, TableVersions versions) {
         this.log = log;
         this.batches = batches;
         this.pendingAppends = pendingAppends;
@@ -70,7 +70,7 @@ public final class ChunkWriter {
         if (work.read.run.isOutdated(terms)) {
             return followsStored ? Optional.of(beginAgain(work)) : Optional.empty();
         }
-        ReplicatedLog.Chunk chunk = work.read.run.advance(work, rows, latest, terms);
+        BackfillLog.Chunk chunk = work.read.run.advance(work, rows, latest, terms);
         if (latest.isEmpty()) {
             return Optional.of(new Proposal(log.advance(chunk), false));
         }
@@ -105,8 +105,8 @@ public final class ChunkWriter {
         return new Proposal(log.advance(work.read.run.beginAgain(work.of)), false);
     }
 
-    private Proposal append(ReplicatedLog.Chunk chunk, EventBatch batch) {
-        CompletableFuture<ReplicatedLog.AppendOutcome> outcome = log.append(chunk, batch);
+    private Proposal append(BackfillLog.Chunk chunk, EventBatch batch) {
+        CompletableFuture<SourceLog.AppendOutcome> outcome = log.append(chunk, batch);
         batches.continueAfter(batch.header().last());
         pendingAppends.add(batch, outcome);
         return new Proposal(outcome, true);

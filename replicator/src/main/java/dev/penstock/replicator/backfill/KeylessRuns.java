@@ -1,6 +1,6 @@
 package dev.penstock.replicator.backfill;
 
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.model.BackfillState;
@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /** The passes over tables that may have no key, by the numbers of their backfills. Replicator thread only. */
 final class KeylessRuns {
 
-    private final ReplicatedLog log;
+    private final BackfillLog log;
     private final Map<Long, KeylessRun> runs = new HashMap<>();
 
-    KeylessRuns(ReplicatedLog log) {
+    KeylessRuns(BackfillLog log) {
         this.log = log;
     }
 

@@ -1,6 +1,6 @@
 package dev.penstock.replicator.backfill;
 
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
@@ -49,12 +49,12 @@ final class MovedRows {
     private boolean isIncomplete;
 
     /** Finds those that the log has from a stored offset on. */
-    static MovedRows since(long from, TableName table, ReplicatedLog log) {
+    static MovedRows since(long from, TableName table, BackfillLog log) {
         MovedRows moved = new MovedRows();
         Predicate<EventSubject> isOfTable = subject ->
                 subject.schema().equals(table.schema()) && subject.name().equals(table.table());
         for (long offset = from, end = log.endOffset(); offset < end && !moved.isIncomplete; ) {
-            ReplicatedLog.Batch batch = log.batchAt(offset).orElse(null);
+            BackfillLog.Batch batch = log.batchAt(offset).orElse(null);
             if (batch == null) {
                 moved.isIncomplete = true;
                 break;

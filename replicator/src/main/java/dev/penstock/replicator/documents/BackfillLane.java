@@ -7,6 +7,7 @@ import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.JoinedTable;
 import dev.penstock.replicator.feed.RowCursor;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ChangeEvent;
@@ -70,7 +71,7 @@ final class BackfillLane implements Lane {
         Run run = runOf(stored);
         boolean awaitsLog = stored.paced() && run.chunks > stored.chunks();
         run.rowsAllowed = awaitsLog ? 0 : ports.log().rowsAllowed(stored);
-        return run.rowsAllowed == 0 ? ReplicatedLog.PACE_CHECK_NANOS : run.limiter.waitNanos(nowNanos);
+        return run.rowsAllowed == 0 ? BackfillLog.PACE_CHECK_NANOS : run.limiter.waitNanos(nowNanos);
     }
 
     private Run runOf(BackfillState stored) {
@@ -129,8 +130,8 @@ final class BackfillLane implements Lane {
     private void send(BackfillState backfill, List<ChangeEvent> events, long estimate) {
         Run run = runOf(backfill);
         ReplicatedLog log = ports.log();
-        ReplicatedLog.Chunk chunk =
-                new ReplicatedLog.Chunk(backfill.id(), run.chunks++, run.cursor, events.size(), estimate, run.isOver);
+        BackfillLog.Chunk chunk =
+                new BackfillLog.Chunk(backfill.id(), run.chunks++, run.cursor, events.size(), estimate, run.isOver);
         ports.outbox()
                 .add(
                         events.isEmpty()

@@ -5,6 +5,7 @@ import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.model.ChangeEvent;
@@ -127,11 +128,10 @@ public final class DocumentBuilders implements SourceTask {
         batch.endTransaction(place.end());
         batch.forGroup(documents.groupId());
         EventBatch built = batch.build();
-        CompletableFuture<ReplicatedLog.AppendOutcome> outcome =
-                documents.append().apply(built);
+        CompletableFuture<SourceLog.AppendOutcome> outcome = documents.append().apply(built);
         batches.continueAfter(built.header().last());
         pendingAppends.add(built, outcome);
-        return outcome.thenApply(ReplicatedLog.AppendOutcome.Stored.class::isInstance);
+        return outcome.thenApply(SourceLog.AppendOutcome.Stored.class::isInstance);
     }
 
     @Override

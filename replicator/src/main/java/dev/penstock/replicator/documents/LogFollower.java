@@ -4,7 +4,7 @@ import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.JoinedTable;
 import dev.penstock.replicator.feed.SnapshotGate;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.BackfillLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ChangeEvent;
@@ -51,7 +51,7 @@ final class LogFollower {
     long skip(DocumentPlan plan, long from, long end) {
         long offset = from;
         for (int i = 0; i < MAX_BATCHES && offset < end; i++) {
-            Optional<ReplicatedLog.Batch> batch = ports.log().batchAt(offset);
+            Optional<BackfillLog.Batch> batch = ports.log().batchAt(offset);
             if (batch.isEmpty() || concerns(plan, batch.get())) {
                 break;
             }
@@ -64,7 +64,7 @@ final class LogFollower {
     long read(DocumentSource.Look look, long from, long end, Touched into) {
         long offset = from;
         for (int i = 0; i < MAX_BATCHES && offset < Math.min(end, from + MAX_EVENTS); i++) {
-            ReplicatedLog.Batch batch = ports.log().batchAt(offset).orElse(null);
+            BackfillLog.Batch batch = ports.log().batchAt(offset).orElse(null);
             if (batch == null) {
                 into.widen(Touched.Reach.RESTART);
                 return end;
@@ -77,7 +77,7 @@ final class LogFollower {
         return offset;
     }
 
-    private long read(DocumentSource.Look look, ReplicatedLog.Batch batch, long from, Touched into) {
+    private long read(DocumentSource.Look look, BackfillLog.Batch batch, long from, Touched into) {
         EventBatch events = batch.events().apply(ports.largeTurn()::awaitFor);
         EventBatch.Columns columns = events.columns();
         List<List<JoinedTable>> bySubject = batch.header().subjects().stream()
@@ -114,7 +114,7 @@ final class LogFollower {
         return skipsLargeTransactions && isOfLargeTransaction(position);
     }
 
-    private boolean concerns(DocumentPlan plan, ReplicatedLog.Batch batch) {
+    private boolean concerns(DocumentPlan plan, BackfillLog.Batch batch) {
         BatchHeader header = batch.header();
         boolean isSkipped = skips(header.first())
                 && header.first().commitLsn().equals(header.last().commitLsn());

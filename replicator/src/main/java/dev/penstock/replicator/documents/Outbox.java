@@ -3,7 +3,7 @@ package dev.penstock.replicator.documents;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.ChangeEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -130,7 +130,7 @@ final class Outbox {
             } else if (waiting.element().write instanceof Write.Advance advance) {
                 confirm(
                         waiting.remove().bytes,
-                        advance.propose().get().thenApply(ReplicatedLog.Outcome.Accepted.class::isInstance));
+                        advance.propose().get().thenApply(SourceLog.Outcome.Accepted.class::isInstance));
             } else {
                 return;
             }

@@ -1,7 +1,7 @@
 package dev.penstock.replicator.documents;
 
 import dev.penstock.replicator.feed.DocumentPlan;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.TableName;
@@ -25,11 +25,11 @@ sealed interface Write {
             TableName table,
             List<ChangeEvent> events,
             int groupId,
-            Function<EventBatch, CompletableFuture<ReplicatedLog.AppendOutcome>> append)
+            Function<EventBatch, CompletableFuture<SourceLog.AppendOutcome>> append)
             implements Write {}
 
     /** Progress without events, which needs no marker. */
-    record Advance(Supplier<CompletableFuture<ReplicatedLog.Outcome>> propose) implements Write {}
+    record Advance(Supplier<CompletableFuture<SourceLog.Outcome>> propose) implements Write {}
 
     /** Returns at least one list, which is empty only if there are no events. */
     static List<List<ChangeEvent>> batches(List<ChangeEvent> events) {

@@ -1,7 +1,7 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.log.ReplicatedLog.StoredCommit;
+import dev.penstock.replicator.log.SourceLog.StoredCommit;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;

@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceProbe.Health;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.watch.HealthWatch;
 import dev.penstock.storage.model.Lsn;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class FlushTracker {
      * @param slot where the slot stood when the connection was opened
      * @param last what Postgres last said of the slot
      */
-    void holdFor(ReplicatedLog.BackupHold backup, Lsn slot, HealthWatch.@Nullable Seen last) {
+    void holdFor(SourceLog.BackupHold backup, Lsn slot, HealthWatch.@Nullable Seen last) {
         seen = last;
         hold = backup;
         confirmed(slot);
@@ -63,7 +64,7 @@ final class FlushTracker {
         }
         Health health = seen.health();
         long grownBytes = durable.max(health.walEnd()).minus(health.walEnd());
-        return ReplicatedLog.BackupHold.endangers(
+        return SourceLog.BackupHold.endangers(
                 health.retainedWalBytes() + grownBytes, Math.max(0, health.safeWalBytes() - grownBytes));
     }
 

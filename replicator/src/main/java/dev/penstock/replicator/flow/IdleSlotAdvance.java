@@ -2,7 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.Outcomes;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import java.util.concurrent.CompletableFuture;
@@ -22,13 +22,13 @@ final class IdleSlotAdvance {
     /** Amount of removable WAL, one segment, at which a bound follows at once. */
     private static final long INTERVAL_BYTES = 16L << 20;
 
-    private final ReplicatedLog log;
+    private final SourceLog log;
     private final Runnable wake;
     private long proposedNanos;
     private Lsn proposed = Lsn.ZERO;
-    private @Nullable CompletableFuture<ReplicatedLog.Outcome> outcome;
+    private @Nullable CompletableFuture<SourceLog.Outcome> outcome;
 
-    IdleSlotAdvance(ReplicatedLog log, Runnable wake, long nowNanos) {
+    IdleSlotAdvance(SourceLog log, Runnable wake, long nowNanos) {
         this.log = log;
         this.wake = wake;
         this.proposedNanos = nowNanos;
@@ -49,7 +49,7 @@ final class IdleSlotAdvance {
         if (wanted || end.minus(durable) >= INTERVAL_BYTES || nowNanos - proposedNanos >= INTERVAL_NANOS) {
             proposed = end;
             proposedNanos = nowNanos;
-            CompletableFuture<ReplicatedLog.Outcome> reply = log.raiseBound(last, end);
+            CompletableFuture<SourceLog.Outcome> reply = log.raiseBound(last, end);
             outcome = reply;
             Outcomes.wake(reply, wake);
         }
@@ -60,7 +60,7 @@ final class IdleSlotAdvance {
         if (outcome == null || !outcome.isDone()) {
             return Lsn.ZERO;
         }
-        CompletableFuture<ReplicatedLog.Outcome> done = outcome;
+        CompletableFuture<SourceLog.Outcome> done = outcome;
         outcome = null;
         Outcomes.accepted(done, "moving the bound to " + proposed);
         return proposed;

@@ -4,7 +4,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.PendingAppends;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.versions.TableVersions;
@@ -24,12 +24,11 @@ final class RestoreDivergence {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreDivergence.class);
 
-    private final ReplicatedLog log;
+    private final SourceLog log;
     private final BatchAssembler batches;
     private final PendingAppends pendingAppends;
     private final List<SourceTask> tasks;
     private final TableVersions versions;
-    
 
     /** The end of the WAL when the connection began. A lost cluster has read nothing beyond it. */
     private final Lsn walEnd;
@@ -37,7 +36,7 @@ final class RestoreDivergence {
     /** Whether a lost cluster may have had first versions that this one lacks, against which it saw migrations. */
     private boolean mayLackVersions;
 
-    RestoreDivergence(ReplicatedLog log, ConnectionOutput output, List<SourceTask> tasks, Lsn walEnd) {
+    RestoreDivergence(SourceLog log, ConnectionOutput output, List<SourceTask> tasks, Lsn walEnd) {
         this.log = log;
         this.batches = output.batches();
         this.pendingAppends = output.pendingAppends();
@@ -53,8 +52,7 @@ final class RestoreDivergence {
         }
         if (content.startsWith(MigrationWatch.QUIET_MARKER)) {
             mayLackVersions = true;
-        } else if (tasks.stream().noneMatch(task -> task.awaits(content))
-                && log.retraces()) {
+        } else if (tasks.stream().noneMatch(task -> task.awaits(content)) && log.retraces()) {
             diverge(nowNanos);
         }
     }

@@ -19,6 +19,7 @@ import dev.penstock.replicator.gaps.TakeoverCheck;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.watch.CommitWatch;
@@ -130,7 +131,6 @@ final class SourceLoop {
         this.watches = new StreamingRun.Watches(
                 new HealthWatch(probe, asking, wake),
                 new CoverageWatch(probe, asking, config, log, wake),
-                
                 new SilenceLimit(),
                 new CommitWatch(probe, asking, wake));
         this.takeoverCheck =
@@ -250,7 +250,7 @@ final class SourceLoop {
         }
         // A connection would report that all is well, until its first event is refused. A slot is created all the same.
         boolean hasSlot = state.isPresent() && state.get().phase() == SourceState.Phase.READY;
-        Optional<ReplicatedLog.RetryLater> refusal = hasSlot ? log.refusal() : Optional.empty();
+        Optional<SourceLog.RetryLater> refusal = hasSlot ? log.refusal() : Optional.empty();
         if (refusal.isPresent()) {
             String reason = "the log takes no events: " + refusal.get().getMessage();
             gapRequest.refuse(Failure.of("no gap can be accepted now: " + reason));
@@ -303,7 +303,15 @@ final class SourceLoop {
                 nowNanos);
         return List.of(
                 new Backfills(
-                        log, server, reading, chunks, config.numbers(), output.limit(), board::backfillWaits, wake, nowNanos),
+                        log,
+                        server,
+                        reading,
+                        chunks,
+                        config.numbers(),
+                        output.limit(),
+                        board::backfillWaits,
+                        wake,
+                        nowNanos),
                 documents,
                 new MigrationWatch(catalog, log, versions, batches, documents::hurry, wake));
     }

@@ -11,7 +11,7 @@ import dev.penstock.replicator.gaps.GapCheck;
 import dev.penstock.replicator.gaps.SourceIdentity;
 import dev.penstock.replicator.gaps.TakeoverCheck;
 import dev.penstock.replicator.log.Outcomes;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceState;
@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
 final class SourceOpener {
 
     private final SourceConfig config;
-    private final ReplicatedLog log;
+    private final SourceLog log;
     private final SourceSession session;
     private final TakeoverCheck takeoverCheck;
     private final Runnable wake;
-    private @Nullable CompletableFuture<ReplicatedLog.Outcome> awaited;
+    private @Nullable CompletableFuture<SourceLog.Outcome> awaited;
     private String awaitedFor = "";
     private @Nullable ServerFacts server;
     private boolean leadershipConfirmed;
 
     SourceOpener(
-            SourceConfig config, ReplicatedLog log, SourceSession session, TakeoverCheck takeoverCheck, Runnable wake) {
+            SourceConfig config, SourceLog log, SourceSession session, TakeoverCheck takeoverCheck, Runnable wake) {
         this.config = config;
         this.log = log;
         this.session = session;
@@ -60,7 +60,7 @@ final class SourceOpener {
             if (!awaited.isDone()) {
                 return null;
             }
-            CompletableFuture<ReplicatedLog.Outcome> done = awaited;
+            CompletableFuture<SourceLog.Outcome> done = awaited;
             awaited = null;
             Outcomes.accepted(done, awaitedFor);
         }
@@ -107,7 +107,7 @@ final class SourceOpener {
         return server;
     }
 
-    private void await(CompletableFuture<ReplicatedLog.Outcome> reply, String what) {
+    private void await(CompletableFuture<SourceLog.Outcome> reply, String what) {
         awaited = reply;
         awaitedFor = what;
         Outcomes.wake(reply, wake);
@@ -163,8 +163,7 @@ final class SourceOpener {
     }
 
     private void requireNoRefusal() throws SourceFault {
-        Optional<ReplicatedLog.RetryLater> refusal =
-                log.slotRefusal(session.slot().isPresent());
+        Optional<SourceLog.RetryLater> refusal = log.slotRefusal(session.slot().isPresent());
         if (refusal.isPresent()) {
             throw new SourceFault.Retry(
                     refusal.get().code(), String.valueOf(refusal.get().getMessage()));

@@ -8,7 +8,7 @@ import dev.penstock.replicator.gaps.AcceptedOmissions;
 import dev.penstock.replicator.gaps.SourceIdentity;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.PendingAppends;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.toast.ReadAhead;
 import dev.penstock.replicator.toast.UnchangedToastFetcher;
@@ -47,7 +47,7 @@ final class StreamingRun {
     /** Age at which a connection counts as good even if it had nothing to store. */
     private static final long PROVEN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final ReplicatedLog log;
+    private final SourceLog log;
     private final Lsn slotAtOpening;
     private final ReadAhead feed;
     private final UnchangedToastFetcher toast;
@@ -76,7 +76,7 @@ final class StreamingRun {
 
     StreamingRun(
             SourceConfig config,
-            ReplicatedLog log,
+            SourceLog log,
             SourceOpener.Opened opened,
             SourceSession session,
             ConnectionOutput output,
@@ -87,7 +87,7 @@ final class StreamingRun {
             Runnable wake,
             long nowNanos) {
         SourceConfig.Limits limits = config.limits();
-        
+
         this.state = opened.state();
         this.omissions = new AcceptedOmissions(state, opened.walEnd());
         this.log = log;
@@ -100,7 +100,8 @@ final class StreamingRun {
         this.pendingAppends = output.pendingAppends();
         this.batches = output.batches();
         this.tasks = tasks;
-        this.toast = new UnchangedToastFetcher(config.readsWholeRows(), session, feed, output.versions(), limits.maxEventBytes());
+        this.toast = new UnchangedToastFetcher(
+                config.readsWholeRows(), session, feed, output.versions(), limits.maxEventBytes());
         this.changes = new ChangeAssembler(
                 config.slot(),
                 order,
@@ -242,12 +243,7 @@ final class StreamingRun {
     }
 
     /** Watches that outlive a connection. */
-    record Watches(
-            HealthWatch health,
-            CoverageWatch coverage,
-            
-            SilenceLimit silence,
-            CommitWatch commits) {}
+    record Watches(HealthWatch health, CoverageWatch coverage, SilenceLimit silence, CommitWatch commits) {}
 
     /** Also ends the tasks. */
     void close() {

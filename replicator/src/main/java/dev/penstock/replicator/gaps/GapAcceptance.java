@@ -6,7 +6,7 @@ import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.SourceSession.ServerFacts;
 import dev.penstock.replicator.feed.SourceSession.SlotFacts;
 import dev.penstock.replicator.log.Outcomes;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.PlainTexts;
 import dev.penstock.storage.model.SourceState;
@@ -28,13 +28,13 @@ public final class GapAcceptance {
     private static final int FORGIVING_VERSION = 18;
 
     private final SourceConfig config;
-    private final ReplicatedLog log;
+    private final SourceLog log;
     private final SourceSession session;
     private final Runnable wake;
-    private @Nullable CompletableFuture<ReplicatedLog.Outcome> awaited;
+    private @Nullable CompletableFuture<SourceLog.Outcome> awaited;
     private @Nullable AcceptedGap accepted;
 
-    public GapAcceptance(SourceConfig config, ReplicatedLog log, SourceSession session, Runnable wake) {
+    public GapAcceptance(SourceConfig config, SourceLog log, SourceSession session, Runnable wake) {
         this.config = config;
         this.log = log;
         this.session = session;

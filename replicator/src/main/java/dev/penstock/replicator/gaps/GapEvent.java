@@ -1,7 +1,7 @@
 package dev.penstock.replicator.gaps;
 
 import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.render.MessageRenderer;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
@@ -37,7 +37,7 @@ final class GapEvent {
     static EventBatch batch(
             SourceState state,
             SourceFault.Gap gap,
-            Optional<ReplicatedLog.OffsetRange> incomplete,
+            Optional<SourceLog.OffsetRange> incomplete,
             long wallMicros,
             JsonBytes out)
             throws EventTooLargeException {

@@ -2,7 +2,7 @@ package dev.penstock.replicator.gaps;
 
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.Outcomes;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.EventBatch;
@@ -16,14 +16,14 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param cause without what Postgres has quoted, so that it may be logged
  */
-public record GapRecording(String cause, CompletableFuture<ReplicatedLog.AppendOutcome> outcome) {
+public record GapRecording(String cause, CompletableFuture<SourceLog.AppendOutcome> outcome) {
 
     public static String causeOf(SourceFault.Gap gap) {
         return gap.code() + ": " + gap.failure().safe();
     }
 
     public static GapRecording propose(
-            SourceFault.Gap gap, SourceState state, ReplicatedLog log, long wallMillis, JsonBytes out) {
+            SourceFault.Gap gap, SourceState state, SourceLog log, long wallMillis, JsonBytes out) {
         try {
             EventBatch batch = GapEvent.batch(
                     state,
@@ -42,8 +42,8 @@ public record GapRecording(String cause, CompletableFuture<ReplicatedLog.AppendO
         if (!outcome.isDone()) {
             return false;
         }
-        ReplicatedLog.AppendOutcome decided = Outcomes.of(outcome, "recording a gap");
-        if (!(decided instanceof ReplicatedLog.AppendOutcome.Stored)) {
+        SourceLog.AppendOutcome decided = Outcomes.of(outcome, "recording a gap");
+        if (!(decided instanceof SourceLog.AppendOutcome.Stored)) {
             throw new SourceFault.Retry("log_moved", "the log is not where the gap was to be recorded: " + decided);
         }
         return true;

@@ -3,7 +3,7 @@ package dev.penstock.replicator.gaps;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.SlotClaim;
 import java.util.List;
@@ -20,16 +20,15 @@ public final class TakeoverCheck {
     public static final String SLOT_CONTESTED = "slot_contested";
     public static final String SLOT_WATCHED = "slot_watched";
 
-
     /** Twice as long as a cluster needs to read its slot again after the slowest faults, such as a power cut of all nodes. */
     private static final long QUIET_SECONDS = 30;
 
     private final SourceConfig config;
-    private final ReplicatedLog log;
+    private final SourceLog log;
     private final ReaderName name;
     private OptionalLong watchedSinceNanos = OptionalLong.empty();
 
-    public TakeoverCheck(SourceConfig config, ReplicatedLog log, ReaderName name) {
+    public TakeoverCheck(SourceConfig config, SourceLog log, ReaderName name) {
         this.config = config;
         this.log = log;
         this.name = name;
@@ -114,8 +113,7 @@ public final class TakeoverCheck {
             var unused = log.recordClaim(SlotClaim.CONTESTED);
         }
         watchedSinceNanos = OptionalLong.empty();
-        return new SourceFault.Retry(
-                SLOT_CONTESTED, "replication slot '" + config.slot() + "' " + because);
+        return new SourceFault.Retry(SLOT_CONTESTED, "replication slot '" + config.slot() + "' " + because);
     }
 
     private String takeSlot() {

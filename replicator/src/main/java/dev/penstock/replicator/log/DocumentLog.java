@@ -39,8 +39,8 @@ public interface DocumentLog {
     Map<String, SentDocument> decodeSent(byte[] page);
 
     /** Stores documents and the step atomically, in the order of the source's appends. */
-    CompletableFuture<ReplicatedLog.AppendOutcome> append(Step step, EventBatch documents);
+    CompletableFuture<SourceLog.AppendOutcome> append(Step step, EventBatch documents);
 
     /** Stores a step without documents, in the same order. */
-    CompletableFuture<ReplicatedLog.Outcome> advance(Step step);
+    CompletableFuture<SourceLog.Outcome> advance(Step step);
 }

@@ -16,14 +16,14 @@ import java.util.Optional;
  *
  * @param setting whether to leave out the largest values, if an operator has decided that
  */
-public record EventLimit(int maxBytes, Optional<Boolean> setting, ReplicatedLog log) {
+public record EventLimit(int maxBytes, Optional<Boolean> setting, SourceLog log) {
 
     /** The remedy for a source that does not leave values out. */
     public static final Failure REMEDY = Failure.of(
                     "set the source's large_values to omit, which leaves out the largest values")
             .coded(Failure.Code.VALUES_NOT_OMITTED);
 
-    public static EventLimit of(SourceConfig config, ReplicatedLog log) {
+    public static EventLimit of(SourceConfig config, SourceLog log) {
         return new EventLimit(
                 config.limits().maxEventBytes(),
                 config.options().get(CaptureSettings.LARGE_VALUES).map("omit"::equals),

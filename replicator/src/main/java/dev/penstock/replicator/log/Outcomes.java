@@ -30,7 +30,7 @@ public final class Outcomes {
             return done.getNow(null);
         } catch (CompletionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            if (cause instanceof ReplicatedLog.RetryLater retryLater) {
+            if (cause instanceof SourceLog.RetryLater retryLater) {
                 throw new SourceFault.Retry(
                         retryLater.code(),
                         "the log took nothing while " + doing + ": " + retryLater.getMessage() + "; tried again",
@@ -45,8 +45,8 @@ public final class Outcomes {
         }
     }
 
-    public static void accepted(CompletableFuture<ReplicatedLog.Outcome> done, String doing) throws SourceFault.Retry {
-        if (of(done, doing) instanceof ReplicatedLog.Outcome.Refused refused) {
+    public static void accepted(CompletableFuture<SourceLog.Outcome> done, String doing) throws SourceFault.Retry {
+        if (of(done, doing) instanceof SourceLog.Outcome.Refused refused) {
             throw new SourceFault.Retry("log_refused", "the log refused while " + doing + ": " + refused.detail());
         }
     }

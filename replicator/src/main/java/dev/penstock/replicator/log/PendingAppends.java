@@ -37,12 +37,9 @@ public final class PendingAppends implements BatchAssembler.Sink {
     }
 
     private record Proposed(
-            BatchHeader header,
-            long commitMicros,
-            long bytes,
-            CompletableFuture<ReplicatedLog.AppendOutcome> outcome) {}
+            BatchHeader header, long commitMicros, long bytes, CompletableFuture<SourceLog.AppendOutcome> outcome) {}
 
-    private record Awaited(CompletableFuture<ReplicatedLog.Outcome> outcome, String doing) {}
+    private record Awaited(CompletableFuture<SourceLog.Outcome> outcome, String doing) {}
 
     @Override
     public void append(List<TableVersion> versions, EventBatch batch) {
@@ -55,7 +52,7 @@ public final class PendingAppends implements BatchAssembler.Sink {
     }
 
     /** Adds a batch that the caller has proposed directly behind the previous one. */
-    public void add(EventBatch batch, CompletableFuture<ReplicatedLog.AppendOutcome> outcome) {
+    public void add(EventBatch batch, CompletableFuture<SourceLog.AppendOutcome> outcome) {
         long bytes = batch.bodies().length;
         outstanding.add(new Proposed(batch.header(), latestCommitMicros(batch), bytes, outcome));
         outstandingBytes += bytes;
@@ -77,7 +74,7 @@ public final class PendingAppends implements BatchAssembler.Sink {
         await(log.diverge(), "leaving the offsets of the lost cluster");
     }
 
-    private void await(CompletableFuture<ReplicatedLog.Outcome> outcome, String doing) {
+    private void await(CompletableFuture<SourceLog.Outcome> outcome, String doing) {
         awaited.add(new Awaited(outcome, doing));
         Outcomes.wake(outcome, wake);
     }
@@ -112,15 +109,15 @@ public final class PendingAppends implements BatchAssembler.Sink {
         if (next == null || !next.outcome().isDone()) {
             return null;
         }
-        ReplicatedLog.AppendOutcome outcome = Outcomes.of(next.outcome(), "appending a batch");
-        if (outcome instanceof ReplicatedLog.AppendOutcome.Stored) {
+        SourceLog.AppendOutcome outcome = Outcomes.of(next.outcome(), "appending a batch");
+        if (outcome instanceof SourceLog.AppendOutcome.Stored) {
             outstanding.remove();
             outstandingBytes -= next.bytes();
             storedLast = next.header().last();
             storedCommitMicros = Math.max(storedCommitMicros, next.commitMicros());
             return next.header();
         }
-        if (outcome instanceof ReplicatedLog.AppendOutcome.Refused refused) {
+        if (outcome instanceof SourceLog.AppendOutcome.Refused refused) {
             throw new SourceFault.Retry("log_refused", "the log refused a batch: " + refused.detail());
         }
         // Duplicate or mismatch: an earlier proposal with an unknown outcome was applied after all. The next connection

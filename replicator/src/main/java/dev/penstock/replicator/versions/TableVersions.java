@@ -6,7 +6,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.log.BatchAssembler;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.VersionLog;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.model.EventSubject;
@@ -55,7 +55,7 @@ public final class TableVersions {
     private final Map<Integer, List<List<Integer>>> attributes = new HashMap<>();
 
     /** @param systemId of the Postgres cluster */
-    public TableVersions(ReplicatedLog log, SourceSession session, BatchAssembler batches, String systemId) {
+    public TableVersions(VersionLog log, SourceSession session, BatchAssembler batches, String systemId) {
         this.session = session;
         this.batches = batches;
         this.known = new KnownTables(systemId, log.tables());

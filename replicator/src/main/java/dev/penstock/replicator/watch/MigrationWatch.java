@@ -3,7 +3,7 @@ package dev.penstock.replicator.watch;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.BatchAssembler;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.VersionLog;
 import dev.penstock.replicator.tasks.SourceTask;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.versions.TableVersions.News;
@@ -36,7 +36,7 @@ public final class MigrationWatch implements SourceTask {
     private record Look(CatalogView view, Set<Integer> asked) {}
 
     private final SourceProbe probe;
-    private final ReplicatedLog log;
+    private final VersionLog log;
     private final TableVersions versions;
     private final BatchAssembler batches;
     private final CoverageRequests requests;
@@ -47,7 +47,6 @@ public final class MigrationWatch implements SourceTask {
 
     private Set<Integer> lastAsked = Set.of();
     private boolean isUpToDate;
-    
 
     /** The look that the stream has yet to pass. */
     private @Nullable Look waiting;
@@ -61,7 +60,13 @@ public final class MigrationWatch implements SourceTask {
     private int awaitedNumber;
 
     /** @param onRequest gets the time when a look begins that somebody has asked for, as each wait for documents or timers does */
-    public MigrationWatch(Probing probing, ReplicatedLog log, TableVersions versions, BatchAssembler batches, LongConsumer onRequest, Runnable wake) {
+    public MigrationWatch(
+            Probing probing,
+            VersionLog log,
+            TableVersions versions,
+            BatchAssembler batches,
+            LongConsumer onRequest,
+            Runnable wake) {
         this.probe = probing.probe();
         this.requests = probing.requests();
         this.onRequest = onRequest;

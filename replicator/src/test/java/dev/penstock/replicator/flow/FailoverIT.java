@@ -11,7 +11,7 @@ import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceProbe;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.postgres.PgServer;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
@@ -269,7 +269,7 @@ class FailoverIT {
     void shouldStoreNothingTwiceAfterAPromotionWithASlotThatIsHeldForABackup() throws Exception {
         try (Replicator replicator = startAll(false)) {
             // given: a held row that the standby has, and one that it lacks
-            log.hold = Optional.of(new ReplicatedLog.BackupHold(Lsn.ZERO, Long.MAX_VALUE));
+            log.hold = Optional.of(new SourceLog.BackupHold(Lsn.ZERO, Long.MAX_VALUE));
             insertAndAwait(primary);
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> standby.query("select id from t").contains(ids.toString()));

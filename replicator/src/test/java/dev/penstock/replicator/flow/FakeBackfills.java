@@ -1,6 +1,6 @@
 package dev.penstock.replicator.flow;
 
-import dev.penstock.replicator.log.ReplicatedLog.Chunk;
+import dev.penstock.replicator.log.BackfillLog.Chunk;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import java.util.List;

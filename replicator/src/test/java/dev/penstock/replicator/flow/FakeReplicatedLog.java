@@ -1,5 +1,7 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.replicator.envelope.QueueMessage;
+import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
@@ -199,6 +201,31 @@ class FakeReplicatedLog implements ReplicatedLog {
     @Override
     public boolean delaysConsumers() {
         return leasesAreLate;
+    }
+
+    @Override
+    public boolean expectsGroups() {
+        return false;
+    }
+
+    @Override
+    public Optional<RetryLater> slotRefusal(boolean exists) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Map<String, String> messageMarks(String prefix, QueueMessage message) {
+        return Map.of();
+    }
+
+    @Override
+    public Optional<DocumentLog> documents() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isOfDocuments(BackfillState backfill) {
+        return false;
     }
 
     volatile boolean retraces;

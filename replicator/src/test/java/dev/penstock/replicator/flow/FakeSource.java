@@ -1,6 +1,6 @@
 package dev.penstock.replicator.flow;
 
-import dev.penstock.replicator.log.ReplicatedLog.Outcome;
+import dev.penstock.replicator.log.SourceLog.Outcome;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;

@@ -9,7 +9,7 @@ import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.gaps.ReaderName;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.OnlyBatches;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.watch.HealthWatch;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
@@ -184,7 +184,7 @@ class FlowPartsTest {
     @Test
     void shouldHoldNothingWhileTheSlotRetainsMoreThanHalfOfItsLimit() {
         FlushTracker tracker = new FlushTracker(new Lsn(100));
-        ReplicatedLog.BackupHold hold = new ReplicatedLog.BackupHold(Lsn.ZERO, Long.MAX_VALUE);
+        SourceLog.BackupHold hold = new SourceLog.BackupHold(Lsn.ZERO, Long.MAX_VALUE);
         tracker.holdFor(hold, new Lsn(50), slotAt(100, 100, 900));
 
         tracker.stored(new Lsn(500));
@@ -218,11 +218,11 @@ class FlowPartsTest {
         FlushTracker tracker = new FlushTracker(new Lsn(100));
         Lsn slot = new Lsn(50);
 
-        tracker.holdFor(new ReplicatedLog.BackupHold(new Lsn(40), 1_000), slot, null);
+        tracker.holdFor(new SourceLog.BackupHold(new Lsn(40), 1_000), slot, null);
         assertThat(tracker.toReport()).as("never back").isEqualTo(Lsn.ZERO);
         assertThat(tracker.moved()).isFalse();
 
-        tracker.holdFor(new ReplicatedLog.BackupHold(new Lsn(200), 1_000), slot, null);
+        tracker.holdFor(new SourceLog.BackupHold(new Lsn(200), 1_000), slot, null);
         assertThat(tracker.toReport()).as("never beyond the log").isEqualTo(new Lsn(100));
         tracker.stored(new Lsn(300));
         assertThat(tracker.toReport()).isEqualTo(new Lsn(200));

@@ -3,7 +3,7 @@ package dev.penstock.replicator.flow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.testkit.Neighbours;
 import dev.penstock.testkit.SecondSlot;
@@ -49,7 +49,7 @@ class NeighboursIT {
                     // A slot that is held for a backup stays far behind the log.
                     case 3 ->
                         log.hold = Optional.of(
-                                new ReplicatedLog.BackupHold(Lsn.ZERO, random.nextBoolean() ? 0 : Long.MAX_VALUE));
+                                new SourceLog.BackupHold(Lsn.ZERO, random.nextBoolean() ? 0 : Long.MAX_VALUE));
                     case 4 -> log.isTrimmed = random.nextBoolean();
                     case 5, 6, 7, 8, 9, 10, 11 -> source.catchUp();
                     default -> {}

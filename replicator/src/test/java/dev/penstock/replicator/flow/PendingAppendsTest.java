@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.PendingAppends;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
@@ -23,7 +23,7 @@ class PendingAppendsTest {
         EventBatch.Builder batch = new EventBatch.Builder("main", "shop", SourcePosition.ORIGIN);
         batch.add(message(7).commitMicros(9_000).build());
         batch.add(message(16).commitMicros(1_000).xid(5).build());
-        pending.add(batch.build(), CompletableFuture.completedFuture(new ReplicatedLog.AppendOutcome.Stored(0, 2)));
+        pending.add(batch.build(), CompletableFuture.completedFuture(new SourceLog.AppendOutcome.Stored(0, 2)));
 
         assertThat(pending.takeStored()).isNotNull();
 

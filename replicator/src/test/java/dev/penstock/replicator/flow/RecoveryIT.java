@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;
@@ -46,7 +46,7 @@ class RecoveryIT {
                 case DIRECT -> CompletableFuture.completedFuture(command.get());
                 case SILENT -> {
                     T answer = command.get();
-                    if (!(answer instanceof ReplicatedLog.AppendOutcome)) {
+                    if (!(answer instanceof SourceLog.AppendOutcome)) {
                         yield CompletableFuture.completedFuture(answer);
                     }
                     mode = Mode.DIRECT;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.gaps.ReaderName;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
@@ -220,8 +220,8 @@ final class Simulation {
             }
             applied = true;
             T decided = command.get();
-            if (decided instanceof ReplicatedLog.AppendOutcome.Mismatch
-                    || decided instanceof ReplicatedLog.AppendOutcome.Duplicate) {
+            if (decided instanceof SourceLog.AppendOutcome.Mismatch
+                    || decided instanceof SourceLog.AppendOutcome.Duplicate) {
                 totals.refusedByCompare++;
             }
             if (response.isDone()) {
@@ -268,7 +268,7 @@ final class Simulation {
             next.unknown();
         }
         if (sabotage == Sabotage.FORGETS && rough && random.nextInt(100) == 0) {
-            next.response.complete(new ReplicatedLog.AppendOutcome.Stored(0, 0));
+            next.response.complete(new SourceLog.AppendOutcome.Stored(0, 0));
             return;
         }
         next.apply();

@@ -2,7 +2,7 @@ package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.pgoutput.PgOutputBytes;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
@@ -32,7 +32,7 @@ class SourceLoopOrderTest extends SourceLoopFixture {
     }
 
     private void holdTheSlot(boolean isHeld) {
-        log.hold = Optional.of(new ReplicatedLog.BackupHold(Lsn.ZERO, isHeld ? Long.MAX_VALUE : 0));
+        log.hold = Optional.of(new SourceLog.BackupHold(Lsn.ZERO, isHeld ? Long.MAX_VALUE : 0));
     }
 
     private void reconnect() {

@@ -3,7 +3,7 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.feed.SourceProbe.WalSender;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -220,7 +220,7 @@ class SourceLoopTest extends SourceLoopFixture {
     @Test
     void shouldSayThatTheDiskIsFullUntilItIsNotAndThenContinue() {
         stream();
-        log.refusal = Optional.of(new ReplicatedLog.RetryLater("disk_full", "7 bytes are free"));
+        log.refusal = Optional.of(new SourceLog.RetryLater("disk_full", "7 bytes are free"));
         gate.failing = true;
         for (int i = 0; i < 1_000 && !loop.status().code().equals("disk_full"); i++) {
             walsender.commitSomething();

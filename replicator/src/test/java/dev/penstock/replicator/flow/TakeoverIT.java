@@ -3,7 +3,7 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
@@ -47,7 +47,7 @@ class TakeoverIT extends PostgresTestBase {
 
     /** As with no_gap, the slot stays where a restored source can continue. */
     private Replicator production() throws SQLException {
-        source.log.hold = Optional.of(new ReplicatedLog.BackupHold(Lsn.ZERO, Long.MAX_VALUE));
+        source.log.hold = Optional.of(new SourceLog.BackupHold(Lsn.ZERO, Long.MAX_VALUE));
         return source.stream("t");
     }
 

@@ -67,7 +67,7 @@ public final class MessageDelivery implements AutoCloseable {
                 submitter, new MessageReader(state, batches), receiptHandles, readers, memory, filterFailures);
         DeliveryEngine engine = new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, nanoTime.getAsLong());
         this.receives = new ReceiveService(engine, submitter, leader, state, responder, activities, nanoTime);
-        this.sourceLog = policies.grantsWithAppends() ? new SourceLog(submitter, receives) : submitter;
+        this.sourceLog = policies.grantsWithAppends() ? new GrantSharingSubmitter(submitter, receives) : submitter;
         this.retries = new RetryService(commands, state, new Readers(readers), holds);
         this.log = new LogAccess(
                 state,

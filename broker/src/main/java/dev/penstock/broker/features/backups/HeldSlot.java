@@ -2,7 +2,7 @@ package dev.penstock.broker.features.backups;
 
 import dev.penstock.base.config.BackupSettings;
 import dev.penstock.base.status.BackupStatus;
-import dev.penstock.replicator.log.ReplicatedLog.BackupHold;
+import dev.penstock.replicator.log.SourceLog.BackupHold;
 import dev.penstock.storage.backup.BackupSummary;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;

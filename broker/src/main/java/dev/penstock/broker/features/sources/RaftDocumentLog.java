@@ -6,7 +6,7 @@ import dev.penstock.broker.features.groups.stats.Step;
 import dev.penstock.expressions.lineage.DocumentNames;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.log.DocumentLog;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.codec.SentPageCodec;
 import dev.penstock.storage.command.Command;
@@ -57,12 +57,12 @@ record RaftDocumentLog(int streamId, CommandSubmitter submitter, AppliedState st
     }
 
     @Override
-    public CompletableFuture<ReplicatedLog.AppendOutcome> append(Step step, EventBatch documents) {
+    public CompletableFuture<SourceLog.AppendOutcome> append(Step step, EventBatch documents) {
         return submit(step, BatchCodec.encode(documents)).thenApply(RaftReplicatedLog::appendOutcomeOf);
     }
 
     @Override
-    public CompletableFuture<ReplicatedLog.Outcome> advance(Step step) {
+    public CompletableFuture<SourceLog.Outcome> advance(Step step) {
         return submit(step, new byte[0]).thenApply(RaftReplicatedLog::outcomeOf);
     }
 

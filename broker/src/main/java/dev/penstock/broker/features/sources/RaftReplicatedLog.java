@@ -306,6 +306,14 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public boolean isOfDocuments(BackfillState backfill) {
+        return documents()
+                .flatMap(documents -> documents.definition(backfill.table()))
+                .filter(stored -> stored.definition().table().schema().equals(backfill.schema()))
+                .isPresent();
+    }
+
+    @Override
     public boolean retraces() {
         try (MachineView view = state.openView()) {
             return view.numbering(streamId()).retraces();

@@ -11,7 +11,7 @@ import dev.penstock.replicator.flow.PausedSlot;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceEmitter;
 import dev.penstock.replicator.flow.SourceStatus;
-import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillWait;
@@ -266,7 +266,7 @@ public final class SourceReaders implements SourceView {
                         .apply(exists)
                         .or(() -> sources.isConfigured(source.name()) && !sources.ownsSlot(source.name())
                                 ? NewSourceRules.refusalOfConfigured(source.config())
-                                        .map(why -> new ReplicatedLog.RetryLater("source_refused", why))
+                                        .map(why -> new SourceLog.RetryLater("source_refused", why))
                                 : Optional.empty()));
     }
 

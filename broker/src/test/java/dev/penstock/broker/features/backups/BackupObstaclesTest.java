@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.base.status.BackupStatus.Obstacle;
-import dev.penstock.replicator.log.ReplicatedLog.RetryLater;
+import dev.penstock.replicator.log.SourceLog.RetryLater;
 import dev.penstock.storage.backup.ForeignHistoryException;
 import dev.penstock.storage.backup.LockHolder;
 import dev.penstock.storage.backup.MemoryTarget;

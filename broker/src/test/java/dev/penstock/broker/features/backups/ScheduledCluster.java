@@ -4,7 +4,7 @@ import dev.penstock.base.config.BackupSettings;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.status.BackupStatus.Obstacle;
-import dev.penstock.replicator.log.ReplicatedLog.BackupHold;
+import dev.penstock.replicator.log.SourceLog.BackupHold;
 import dev.penstock.storage.backup.BackupId;
 import dev.penstock.storage.backup.BackupWriter;
 import dev.penstock.storage.backup.MemoryTarget;

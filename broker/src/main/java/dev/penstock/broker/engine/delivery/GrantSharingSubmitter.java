@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The log as sources see it while grants may share the entries of their batches. Thread-safe; it never blocks. */
-record SourceLog(CommandSubmitter log, ReceiveService receives) implements CommandSubmitter {
+record GrantSharingSubmitter(CommandSubmitter log, ReceiveService receives) implements CommandSubmitter {
 
     /** All commands that keep their order in a stream pass through the engine's thread, so none overtakes another. */
     @Override
