@@ -56,6 +56,7 @@ class LayersTest {
             "destinations",
             "verification",
             "archives",
+            "replay",
             "backups",
             "members",
             "health",

@@ -36,6 +36,9 @@ import java.util.function.Supplier;
 /** Begins fills. Thread-safe, never blocks; on the leader. Futures complete exceptionally with {@link Refused} only. */
 public final class FillService implements AutoCloseable {
 
+    /** A filled stream whose label begins with this belongs to a replay, and is deleted when that has ended. */
+    public static final String REPLAY_LABEL = "_replay-";
+
     /** The rest of the smallest disk is for the Raft log, the snapshots and new changes. */
     private static final int MOST_PERCENT = 90;
 

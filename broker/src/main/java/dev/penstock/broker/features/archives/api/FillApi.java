@@ -5,7 +5,6 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.features.archives.FillService;
-import dev.penstock.broker.features.archives.replay.ReplayService;
 import dev.penstock.broker.features.streams.api.StartPositions;
 import dev.penstock.broker.features.streams.api.StreamApi;
 import dev.penstock.broker.http.HttpFailure;
@@ -142,10 +141,10 @@ public record FillApi(FillService fills, ReaderPool readers) {
     }
 
     private static String checkedLabel(String label) {
-        if (!StreamName.filled("main", label).isValid() || label.startsWith(ReplayService.FILL_LABEL)) {
+        if (!StreamName.filled("main", label).isValid() || label.startsWith(FillService.REPLAY_LABEL)) {
             throw HttpFailure.invalid(
                     "expected 1 to 40 letters, digits, '-' and '_' for 'name', and neither 'dead' nor the beginning '"
-                            + ReplayService.FILL_LABEL + "', but got '"
+                            + FillService.REPLAY_LABEL + "', but got '"
                             + HttpFailure.shown(label) + "'");
         }
         return label;

@@ -1,4 +1,4 @@
-/** The routes of fills and replays. */
+/** The routes of fills, and of the tables of an archive. */
 @NullMarked
 package dev.penstock.broker.features.archives.api;
 

@@ -1,9 +1,9 @@
-package dev.penstock.broker.features.archives.replay;
+package dev.penstock.broker.features.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
-import dev.penstock.broker.features.archives.replay.RowChanges.Change;
+import dev.penstock.broker.features.replay.RowChanges.Change;
 import dev.penstock.storage.model.Replay;
 import java.util.ArrayList;
 import java.util.BitSet;

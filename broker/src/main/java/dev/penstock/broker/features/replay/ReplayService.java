@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.archives.replay;
+package dev.penstock.broker.features.replay;
 
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
@@ -41,9 +41,6 @@ import org.slf4j.LoggerFactory;
  * {@link Refused} only.
  */
 public final class ReplayService implements AutoCloseable {
-
-    /** A filled stream whose label begins with this belongs to a replay, and is deleted when that has ended. */
-    public static final String FILL_LABEL = "_replay-";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplayService.class);
     private static final long LOOK_MILLIS = 1_000;

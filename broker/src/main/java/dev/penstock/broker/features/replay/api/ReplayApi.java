@@ -1,7 +1,7 @@
-package dev.penstock.broker.features.archives.api;
+package dev.penstock.broker.features.replay.api;
 
 import dev.penstock.base.ports.ErrorCode;
-import dev.penstock.broker.features.archives.replay.ReplayService;
+import dev.penstock.broker.features.replay.ReplayService;
 import dev.penstock.broker.features.streams.api.StartPositions;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;

@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.archives.replay;
+package dev.penstock.broker.features.replay;
 
 import dev.penstock.broker.engine.planning.RepeatedRows;
 import dev.penstock.storage.command.ReplayCommand;

@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.archives.replay;
+package dev.penstock.broker.features.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

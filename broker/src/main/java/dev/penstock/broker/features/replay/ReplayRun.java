@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.archives.replay;
+package dev.penstock.broker.features.replay;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;

@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.archives.replay;
+package dev.penstock.broker.features.replay;
 
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.ErrorCode;
@@ -32,7 +32,7 @@ final class ReplayFills {
     }
 
     static String labelOf(Replay replay) {
-        return ReplayService.FILL_LABEL + replay.id();
+        return FillService.REPLAY_LABEL + replay.id();
     }
 
     static Optional<StreamState> streamOf(MachineView view, Replay replay) {
@@ -46,7 +46,7 @@ final class ReplayFills {
         Set<String> used = active.stream().map(ReplayFills::labelOf).collect(Collectors.toSet());
         return view.streams().stream()
                 .filter(stream ->
-                        labelOf(stream).startsWith(ReplayService.FILL_LABEL) && !used.contains(labelOf(stream)))
+                        labelOf(stream).startsWith(FillService.REPLAY_LABEL) && !used.contains(labelOf(stream)))
                 .toList();
     }
 
