@@ -6,12 +6,15 @@ import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.EventLimit;
+import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.MessageRenderer;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.replicator.tasks.SourceTask;
+import dev.penstock.replicator.toast.ToastTable;
+import dev.penstock.replicator.toast.ToastValues;
 import dev.penstock.replicator.toast.UnchangedToastFetcher;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.replicator.watch.Interval;
@@ -22,14 +25,15 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TransactionContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +58,7 @@ final class ChangeAssembler {
     private final UnchangedToastFetcher toast;
     private final RestoreDivergence divergence;
     private final CurrentContext context = new CurrentContext();
-    private final BiFunction<String, QueueMessage, Map<String, String>> messageMarks;
+    private final SourceLog log;
     private final LargeTransactionWatch large = new LargeTransactionWatch();
     private final Interval types = new Interval();
     private final Interval unparsedTypes = new Interval();
@@ -69,7 +73,7 @@ final class ChangeAssembler {
 
     private Lsn received = Lsn.ZERO;
 
-    /** The change at {@link #at}, while it waits until queries see its transaction. */
+    /** The change at {@link #at}, while it waits for its TOAST values. */
     private PgOutputMessage.@Nullable RowChange waiting;
 
     ChangeAssembler(
@@ -81,7 +85,7 @@ final class ChangeAssembler {
             List<SourceTask> tasks,
             UnchangedToastFetcher toast,
             RestoreDivergence divergence,
-            BiFunction<String, QueueMessage, Map<String, String>> messageMarks) {
+            SourceLog log) {
         this.slot = slot;
         this.order = order;
         this.relations = relations;
@@ -93,7 +97,7 @@ final class ChangeAssembler {
         this.toast = toast;
         this.divergence = divergence;
 
-        this.messageMarks = messageMarks;
+        this.log = log;
     }
 
     boolean inTransaction() {
@@ -197,13 +201,14 @@ final class ChangeAssembler {
 
     private void add(PgOutputMessage.RowChange change, TableRenderer announced, long nowNanos)
             throws SourceFault, MalformedMessageException {
-        waiting = toast.mustWait(change, xid, nowNanos) ? change : null;
-        if (waiting != null) {
-            return;
-        }
         try {
             TableRenderer table = relations.current(announced, xid);
             versions.before(table, at, commitMicros, xid, nowNanos);
+            ToastValues values = toastValues(table, change, nowNanos).orElse(null);
+            waiting = values == null ? change : null;
+            if (values == null) {
+                return;
+            }
             long asText = out.valuesAsText();
             ChangeEvent event = table.render(at, commitMicros, xid, change);
             if (suspectsTypes(out.valuesAsText() > asText, nowNanos) && relations.refresh()) {
@@ -211,11 +216,7 @@ final class ChangeAssembler {
                 versions.before(table, at, commitMicros, xid, nowNanos);
                 event = table.render(at, commitMicros, xid, change);
             }
-            if (!toast.read(event, table, change)) {
-                waiting = change;
-                return;
-            }
-            event = toast.completed(event, table, change);
+            event = values.addTo(event, table, change, limit.maxBytes(), this::storesExactValues);
             limit.report(event);
             batches.add(context.addTo(event), nowNanos);
             for (SourceTask task : tasks) {
@@ -226,6 +227,27 @@ final class ChangeAssembler {
                     announced.relation().schema() + "." + announced.relation().name();
             throw tooLarge("a change of table " + name, e);
         }
+    }
+
+    /** Returns nothing while the change has to wait for them. */
+    private Optional<ToastValues> toastValues(TableRenderer table, PgOutputMessage.RowChange change, long nowNanos)
+            throws SourceFault {
+        if (!change.lacksValues()) {
+            return Optional.of(ToastValues.NONE);
+        }
+        Relation relation = table.relation();
+        long membership = versions.versionOf(relation)
+                .map(version -> version.origin().terms().membership())
+                .orElse(0L);
+        return toast.complete(
+                new ToastTable(relation, table.identity(), versions.attributesOf(relation), Set.of(), membership),
+                change,
+                new PgOutputMessage.Begin(commitLsn, commitMicros, xid),
+                nowNanos);
+    }
+
+    private boolean storesExactValues() {
+        return log.mayStore(Feature.EXACT_VALUES);
     }
 
     /** True if types may have changed: at once after a value that does not parse, else after an interval. */
@@ -312,7 +334,7 @@ final class ChangeAssembler {
             }
 
             QueueMessage queue = QueueMessage.of(message);
-            byte[] record = MessageRenderer.logical(message, messageMarks.apply(message.prefix(), queue), out);
+            byte[] record = MessageRenderer.logical(message, log.messageMarks(message.prefix(), queue), out);
             ChangeEvent event = new ChangeEvent.Builder(place, Action.MESSAGE, EventSubject.message(message.prefix()))
                     .commitMicros(micros)
                     .xid(inXid)

@@ -100,8 +100,7 @@ final class StreamingRun {
         this.pendingAppends = output.pendingAppends();
         this.batches = output.batches();
         this.tasks = tasks;
-        this.toast = new UnchangedToastFetcher(
-                config.readsWholeRows(), session, feed, output.versions(), limits.maxEventBytes());
+        this.toast = new UnchangedToastFetcher(config.readsWholeRows(), session, feed);
         this.changes = new ChangeAssembler(
                 config.slot(),
                 order,
@@ -111,7 +110,7 @@ final class StreamingRun {
                 tasks,
                 toast,
                 new RestoreDivergence(log, output, tasks, opened.walEnd()),
-                log::messageMarks);
+                log);
         this.idleAdvance = new IdleSlotAdvance(log, wake, nowNanos);
         this.reporter = new StatusReporter(feed, flushed, watches.silence(), limits.walSenderTimeoutMillis());
         this.watches = watches;

@@ -3,6 +3,7 @@ package dev.penstock.replicator.log;
 import dev.penstock.replicator.envelope.QueueMessage;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
@@ -29,6 +30,9 @@ public interface SourceLog {
 
     /** Records that publication and slot are about to be created. */
     CompletableFuture<Outcome> recordIntent(String database, String slot, String publication);
+
+    /** Returns whether the cluster's feature level has this feature, as applied on this node. Cheap once it has. */
+    boolean mayStore(Feature feature);
 
     /** Empty until the cluster has its identity. */
     Optional<ClusterHistory> history();

@@ -103,6 +103,13 @@ public final class TableRenderer {
         return Arrays.stream(keys.order()).boxed().toList();
     }
 
+    /** Returns the {@link #identity()} that a renderer of such a relation has. */
+    public static List<Integer> identity(Relation relation, List<String> primaryKey, boolean deferrable) {
+        return Arrays.stream(TableKeys.of(relation, primaryKey, deferrable).order())
+                .boxed()
+                .toList();
+    }
+
     /** Returns the number of the table version that the next events get. */
     public int version() {
         return subject.version();

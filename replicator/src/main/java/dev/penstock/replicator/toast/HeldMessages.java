@@ -18,10 +18,10 @@ import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,10 +62,15 @@ final class HeldMessages implements AutoCloseable {
         }
     }
 
+    /** Returns false when it has enough. */
+    interface Reader {
+        boolean read(Held message) throws SourceFault;
+    }
+
     private record Chunk(long offset, int bytes, long firstPlace, int count) {}
 
     private final long fileBytes;
-    private final Queue<Held> head = new ArrayDeque<>();
+    private final Deque<Held> head = new ArrayDeque<>();
     private final Queue<Chunk> chunks = new ArrayDeque<>();
     private final List<Held> tail = new ArrayList<>();
     private long headBytes;
@@ -129,8 +134,10 @@ final class HeldMessages implements AutoCloseable {
     }
 
     /** Shows the messages from a place on, until the reader returns false. Returns false in that case. */
-    boolean showFrom(long place, Predicate<Held> reader) throws SourceFault {
-        if (!show(head, place, reader)) {
+    boolean showFrom(long place, Reader reader) throws SourceFault {
+        List<Held> ofHead =
+                head.reversed().stream().takeWhile(one -> one.place >= place).toList();
+        if (!show(ofHead.reversed(), place, reader)) {
             return false;
         }
         for (Chunk chunk : chunks) {
@@ -141,9 +148,9 @@ final class HeldMessages implements AutoCloseable {
         return show(tail, place, reader);
     }
 
-    private static boolean show(Collection<Held> messages, long place, Predicate<Held> reader) {
+    private static boolean show(Collection<Held> messages, long place, Reader reader) throws SourceFault {
         for (Held one : messages) {
-            if (one.place >= place && !reader.test(one)) {
+            if (one.place >= place && !reader.read(one)) {
                 return false;
             }
         }

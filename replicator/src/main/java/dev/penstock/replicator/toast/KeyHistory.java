@@ -1,26 +1,47 @@
 package dev.penstock.replicator.toast;
 
 import dev.penstock.replicator.feed.ChangeFeed.Arrival;
+import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
+import dev.penstock.replicator.pgoutput.PgOutputMessage.Begin;
 import dev.penstock.replicator.pgoutput.PgOutputMessage.RowChange;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.toast.HeldMessages.Held;
+import dev.penstock.replicator.toast.ValueEnds.End;
+import dev.penstock.storage.json.LaterChange;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What the following messages tell about the keys of one table: where a key loses its row or gets another one, and up to which transactions
- * that is known. It outlasts a query, so that a message far ahead is looked at only once. Does no IO. One thread.
+ * What the following messages tell about the values that changes lack: which later change ends each of them, and up to which transactions
+ * that is known. There is one for all tables, and it outlasts a query, so each message is looked at once. One thread.
  */
 final class KeyHistory {
+    /** The limit of the ends, which take about 200 bytes each. */
+    private static final int MOST_ENDS = 200_000;
 
     private static final int PAGE_BITS = 12;
+
+    /** The hash for the values of all tables. */
+    private static final long EVERYTHING = 0;
+
+    /** Stands in place of a column for the values from before an announcement that has moved the columns. */
+    private static final long RESHAPED = -2;
+
+    /** Finds the indexes of the columns by which the stream follows the rows of a table. */
+    interface KeyLookup {
+        List<Integer> keyOf(Relation relation) throws SourceFault;
+    }
 
     /** The committed transactions among neighbouring ids. */
     private static final class Page {
@@ -28,40 +49,80 @@ final class KeyHistory {
         long lastPlace;
     }
 
-    private final Relation relation;
-    private final List<Integer> keyColumns;
+    /** A table of which some change lacks a value, as it is at {@link #nextPlace}. */
+    private static final class Table {
+        final BitSet lackedColumns = new BitSet();
+        Relation relation;
+        List<Integer> key;
+        long reshapedAt = -1;
 
-    /** The last end of each key, by its hash and in the order of the places. Two keys with one hash can only cost a value. */
-    private final SequencedMap<Long, Long> ends = new LinkedHashMap<>();
+        Table(Relation relation, List<Integer> key) {
+            this.relation = relation;
+            this.key = key;
+        }
 
-    private final Map<Integer, Page> committed = new HashMap<>();
-    private long endOfAll = -1;
-    private Relation table;
-    private List<Integer> columns;
-    private long nextPlace;
-    private int xid;
-    private Lsn reached = Lsn.ZERO;
+        boolean hasKey(Relation other, List<Integer> otherKey) {
+            return columns(relation, key.stream()).equals(columns(other, otherKey.stream()));
+        }
 
-    /** Begins after the present message, which has this place and transaction. */
-    KeyHistory(Relation relation, List<Integer> keyColumns, long place, int xid) {
-        this.relation = relation;
-        this.keyColumns = keyColumns;
-        this.table = relation;
-        this.columns = keyColumns;
-        this.nextPlace = place + 1;
-        this.xid = xid;
+        boolean isExtendedBy(Relation next) {
+            List<Integer> all =
+                    IntStream.range(0, relation.columns().size()).boxed().toList();
+            return next.columns().size() >= all.size()
+                    && columns(relation, all.stream()).equals(columns(next, all.stream()));
+        }
+
+        /** The flags are left out, because another replica identity changes them alone. */
+        private static List<Relation.Column> columns(Relation of, Stream<Integer> indexes) {
+            return indexes.map(of.columns()::get)
+                    .map(one -> new Relation.Column(one.name(), false, one.type(), one.modifier()))
+                    .toList();
+        }
     }
 
-    boolean isOf(Relation announced, List<Integer> key) {
-        return relation.equals(announced) && keyColumns.equals(key);
+    private final KeyLookup keys;
+    private final ValueEnds ends = new ValueEnds();
+    private final Map<Integer, Page> committed = new HashMap<>();
+
+    /** By oid, the last announcements before the present message, and those that have followed it. */
+    private final Map<Integer, Relation> announced = new HashMap<>();
+
+    private Map<Integer, Relation> announcedAhead = new HashMap<>();
+    private Map<Integer, Table> tables = new HashMap<>();
+    private long nextPlace;
+    private Begin transaction = new Begin(Lsn.ZERO, 0, 0);
+    private Lsn reached = Lsn.ZERO;
+
+    KeyHistory(KeyLookup keys) {
+        this.keys = keys;
+    }
+
+    /** Takes an announcement that is the present message. */
+    void announced(Relation relation) {
+        announced.put(relation.oid(), relation);
+    }
+
+    /** Forgets what precedes the present change. If it has not come as far as that, it begins anew there. */
+    void advanceTo(ToastTable table, LackingChange present) {
+        ends.advanceTo(present.place());
+        committed.values().removeIf(page -> page.lastPlace < present.place());
+        if (nextPlace <= present.place()) {
+            nextPlace = present.place() + 1;
+            transaction = present.transaction();
+            announcedAhead = new HashMap<>();
+            tables = new HashMap<>();
+            Table first = new Table(table.relation(), table.key());
+            tables.put(table.relation().oid(), first);
+            present.columns().stream().forEach(column -> noteLacked(first, present.row(), column, present.place()));
+        }
     }
 
     long nextPlace() {
         return nextPlace;
     }
 
-    int keys() {
-        return ends.size();
+    boolean hasRoom() {
+        return ends.size() < MOST_ENDS;
     }
 
     /** Returns the LSN up to which it knows all commits. */
@@ -79,86 +140,155 @@ final class KeyHistory {
         return xid & ((1 << PAGE_BITS) - 1);
     }
 
-    boolean endsAfter(List<ByteBuffer> key, long place) {
-        return Math.max(endOfAll, ends.getOrDefault(hash(key), -1L)) > place;
+    /** Returns whether it follows the rows of the table by the key that a query uses. */
+    boolean follows(ToastTable table) {
+        Table known = tables.get(table.relation().oid());
+        return known != null && known.hasKey(table.relation(), table.key());
     }
 
-    void forgetBefore(long place) {
-        while (!ends.isEmpty() && ends.firstEntry().getValue() < place) {
-            ends.pollFirstEntry();
-        }
-        committed.values().removeIf(page -> page.lastPlace < place);
+    /** Returns the columns whose values no later change is known to have ended. */
+    BitSet unendedOf(ToastTable table, LackingChange change) {
+        BitSet unended = new BitSet();
+        change.columns().stream()
+                .filter(column -> endOf(table, change, column).isEmpty())
+                .forEach(unended::set);
+        return unended;
+    }
+
+    /** Returns the first change of the same row that has ended one of the values. */
+    Optional<LaterChange> laterChangeOf(ToastTable table, LackingChange change) {
+        return change.columns().stream()
+                .boxed()
+                .flatMap(column -> endOf(table, change, column).stream())
+                .min(Comparator.comparingLong(End::place))
+                .flatMap(End::change);
+    }
+
+    private Optional<End> endOf(ToastTable table, LackingChange change, int column) {
+        return ends.first(
+                change.place(),
+                RowKeys.hash(change.row(), column),
+                RowKeys.hash(change.row(), RESHAPED),
+                change.row(),
+                RowKeys.hash(table.relation().oid(), List.of()),
+                EVERYTHING);
     }
 
     /** Takes the message at {@link #nextPlace}. */
-    void pass(Held one) {
-        nextPlace = one.place() + 1;
+    void pass(Held one) throws SourceFault {
+        long place = one.place();
+        nextPlace = place + 1;
         switch (one.message()) {
             case null -> {
                 if (one.arrival() == Arrival.KEEPALIVE) {
                     reached = reached.max(one.lsn());
                 } else {
                     // Postgres has left changes out.
-                    endOfAll = one.place();
+                    end(EVERYTHING, place, null);
                 }
             }
-            case PgOutputMessage.Begin begin -> xid = begin.xid();
+            case Begin begin -> transaction = begin;
             case PgOutputMessage.Commit commit -> {
-                Page page = committed.computeIfAbsent(xid >>> PAGE_BITS, _ -> new Page());
-                page.xids.set(inPage(xid));
-                page.lastPlace = one.place();
+                Page page = committed.computeIfAbsent(transaction.xid() >>> PAGE_BITS, _ -> new Page());
+                page.xids.set(inPage(transaction.xid()));
+                page.lastPlace = place;
                 reached = reached.max(commit.endLsn());
             }
-            case Relation announced
-            when announced.oid() == relation.oid() -> {
-                columns = moved(announced);
-                table = announced;
-            }
-            case PgOutputMessage.Truncate truncate -> {
-                for (int oid : truncate.relations()) {
-                    endOfAll = oid == relation.oid() ? one.place() : endOfAll;
-                }
-            }
-            case RowChange change when ReselectBatch.isOfTable(change, table) -> pass(change, one.place());
-            default -> {}
+            case Relation relation -> pass(relation, place);
+            case PgOutputMessage.Truncate truncate ->
+                IntStream.of(truncate.relations())
+                        .filter(tables::containsKey)
+                        .forEach(oid -> end(RowKeys.hash(oid, List.of()), place, Action.TRUNCATE));
+            case RowChange change -> pass(change, place);
+            case PgOutputMessage.Logical _, PgOutputMessage.Origin _, PgOutputMessage.Type _ -> {}
         }
     }
 
-    private void pass(RowChange change, long place) {
-        if (change instanceof PgOutputMessage.Update update && update.old() == null) {
+    private void pass(Relation relation, long place) throws SourceFault {
+        announcedAhead.put(relation.oid(), relation);
+        Table table = tables.get(relation.oid());
+        if (table == null || table.relation.equals(relation)) {
             return;
         }
-        List<ByteBuffer> after = ReselectBatch.keyAfter(change, columns);
-        List<ByteBuffer> before = change instanceof PgOutputMessage.Update update
-                ? ReselectBatch.key(update.old(), null, columns)
-                : List.of();
-        if (!before.equals(after)) {
-            ends.putLast(hash(before), place);
-            ends.putLast(hash(after), place);
+        List<Integer> key = keys.keyOf(relation);
+        if (!table.hasKey(relation, key)) {
+            end(RowKeys.hash(relation.oid(), List.of()), place, null);
+        } else if (!table.isExtendedBy(relation)) {
+            table.reshapedAt = place;
         }
+        table.relation = relation;
+        table.key = key;
     }
 
-    /** Finds the columns of the key in a new announcement by their names, or else by their places, which a rename keeps. */
-    private List<Integer> moved(Relation announced) {
-        List<String> names =
-                announced.columns().stream().map(Relation.Column::name).toList();
-        return columns.stream()
-                .map(i -> {
-                    int named = names.indexOf(table.columns().get(i).name());
-                    return named >= 0 ? named : i;
-                })
-                .filter(i -> i < names.size())
-                .toList();
-    }
-
-    /** FNV-1a, with a zero after each text. */
-    private static long hash(List<ByteBuffer> key) {
-        long hash = 0xcbf29ce484222325L;
-        for (ByteBuffer text : key) {
-            for (int i = text.position(); i <= text.limit(); i++) {
-                hash = (hash ^ (i < text.limit() ? text.get(i) & 0xff : 0)) * 0x100000001b3L;
+    private void pass(RowChange change, long place) throws SourceFault {
+        Table table = tableOf(change);
+        if (table == null || table.key.isEmpty()) {
+            return;
+        }
+        int oid = change.relation();
+        List<ByteBuffer> after = RowKeys.after(change, table.key);
+        List<ByteBuffer> before =
+                change instanceof PgOutputMessage.Update update ? RowKeys.before(update, table.key) : after;
+        long row = RowKeys.hash(oid, after);
+        if (after.isEmpty() || before.isEmpty()) {
+            end(RowKeys.hash(oid, List.of()), place, null);
+        } else if (!before.equals(after)) {
+            endIfLacked(RowKeys.hash(oid, before), place, Action.UPDATE);
+            endIfLacked(row, place, null);
+        } else if (change instanceof PgOutputMessage.Update update) {
+            endSentValues(table, update, row, place);
+        } else {
+            endIfLacked(row, place, change instanceof PgOutputMessage.Delete ? Action.DELETE : null);
+        }
+        for (int i = 0; i < change.columnCount(); i++) {
+            if (change.lacks(i)) {
+                noteLacked(table, row, i, place);
             }
         }
-        return hash;
+    }
+
+    /** Returns null while no change of the table lacks a value. */
+    private @Nullable Table tableOf(RowChange change) throws SourceFault {
+        Table table = tables.get(change.relation());
+        if (table != null || !change.lacksValues()) {
+            return table;
+        }
+        Relation relation = announcedAhead.getOrDefault(change.relation(), announced.get(change.relation()));
+        if (relation != null) {
+            table = new Table(relation, keys.keyOf(relation));
+            tables.put(relation.oid(), table);
+        }
+        return table;
+    }
+
+    private void endSentValues(Table table, PgOutputMessage.Update update, long row, long place) {
+        if (!ends.mayBeLacked(row)) {
+            return;
+        }
+        ends.add(new End(RowKeys.hash(row, RESHAPED), place, table.reshapedAt, named(Action.UPDATE)));
+        table.lackedColumns.stream()
+                .filter(column -> column < update.columnCount() && !update.row().isUnchanged(column))
+                .forEach(column -> endIfLacked(RowKeys.hash(row, column), place, Action.UPDATE));
+    }
+
+    private void noteLacked(Table table, long row, int column, long place) {
+        table.lackedColumns.set(column);
+        ends.noteLacked(row, place);
+        ends.noteLacked(RowKeys.hash(row, column), place);
+    }
+
+    private void endIfLacked(long hash, long place, @Nullable Action cause) {
+        if (ends.mayBeLacked(hash)) {
+            end(hash, place, cause);
+        }
+    }
+
+    /** @param cause null if it is no change of the row whose values end */
+    private void end(long hash, long place, @Nullable Action cause) {
+        ends.add(new End(hash, place, place, cause == null ? Optional.empty() : named(cause)));
+    }
+
+    private Optional<LaterChange> named(Action action) {
+        return Optional.of(new LaterChange(action, transaction.commitLsn()));
     }
 }

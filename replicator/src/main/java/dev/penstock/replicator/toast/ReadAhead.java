@@ -7,11 +7,9 @@ import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.toast.HeldMessages.Held;
 import dev.penstock.storage.model.Lsn;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,13 +51,18 @@ public final class ReadAhead implements ChangeFeed, AutoCloseable {
         return place;
     }
 
-    /** Returns the first of the following messages that have arrived. The feed's accessors are void until the next poll. */
-    List<Held> next(int count) {
+    /** Holds the messages that have arrived, up to this many. The feed's accessors are void until the next poll. */
+    void holdArrived(int count) {
         boolean hasMore = true;
         while (hasMore && held.first().size() < count) {
             hasMore = held.hasRoomInMemory() && take() != null;
         }
-        return held.first().stream().limit(count).toList();
+    }
+
+    /** Returns a view of the first of the following messages that have arrived. It is valid until the next call of this feed. */
+    Iterable<Held> next(int count) {
+        holdArrived(count);
+        return () -> held.first().stream().limit(count).iterator();
     }
 
     /**
@@ -67,7 +70,7 @@ public final class ReadAhead implements ChangeFeed, AutoCloseable {
      *
      * @return true if the time is over, and false if the reader has enough or no more can be held
      */
-    boolean show(long from, Predicate<Held> reader, long nanos) throws SourceFault {
+    boolean show(long from, HeldMessages.Reader reader, long nanos) throws SourceFault {
         if (from <= arrivals && !held.showFrom(from, reader)) {
             return false;
         }
@@ -79,7 +82,7 @@ public final class ReadAhead implements ChangeFeed, AutoCloseable {
             Held next = take();
             if (next == null) {
                 LockSupport.parkNanos(PAUSE_NANOS);
-            } else if (!reader.test(next)) {
+            } else if (!reader.read(next)) {
                 return false;
             }
         }

@@ -4,12 +4,11 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.ValueRequest;
 import dev.penstock.replicator.feed.ValueRequest.Found;
-import dev.penstock.replicator.pgoutput.PgOutputMessage.RowChange;
 import dev.penstock.replicator.toast.HeldMessages.Held;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 
 /**
  * Re-selected rows that are not yet matched to their updates. Only the stream up to the transaction that wrote a row
@@ -23,21 +22,19 @@ final class ReselectedRows {
     /** How long the stream may stand still before the rows are given up. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final ReselectBatch lacking;
+    private final ReselectBatch batch;
     private final ValueRequest.Result result;
     private final KeyHistory history;
-    private final int mostKeys;
+
     private final Queue<Found> open = new ArrayDeque<>();
     private long movedNanos = System.nanoTime();
     private boolean hasMoved;
     private boolean hasAskedForFlush;
 
-    /** @param mostKeys the limit of the history's size */
-    ReselectedRows(ReselectBatch lacking, ValueRequest.Result result, KeyHistory history, int mostKeys) {
-        this.lacking = lacking;
+    ReselectedRows(ReselectBatch batch, ValueRequest.Result result, KeyHistory history) {
+        this.batch = batch;
         this.result = result;
         this.history = history;
-        this.mostKeys = mostKeys;
         result.rows().stream().filter(row -> !row.values().isEmpty()).forEach(open::add);
     }
 
@@ -59,7 +56,7 @@ final class ReselectedRows {
         return System.nanoTime() - movedNanos < PATIENCE_NANOS;
     }
 
-    private boolean pass(Held one) {
+    private boolean pass(Held one) throws SourceFault {
         hasMoved |= one.message() != null || one.lsn().isAfter(history.reached());
         history.pass(one);
         return wantsMore();
@@ -69,20 +66,15 @@ final class ReselectedRows {
         while (!open.isEmpty() && isReached(open.element())) {
             open.remove();
         }
-        return !open.isEmpty() && history.keys() < mostKeys;
+        return !open.isEmpty() && history.hasRoom();
     }
 
     private boolean isReached(Found row) {
         return history.hasCommitOf(row.writer()) || !result.walEnd().isAfter(history.reached());
     }
 
-    /** Gives each change the row under its key if that is known to be its own, and otherwise nothing. */
-    void assign(BiConsumer<RowChange, Found> to) {
-        lacking.assign(
-                result.rows().stream()
-                        .map(row -> isReached(row) ? row : Found.NOTHING)
-                        .toList(),
-                history,
-                to);
+    /** Returns by place what the changes get of these rows. */
+    Map<Long, ReselectBatch.Match> match() {
+        return batch.match(result, this::isReached);
     }
 }

@@ -55,6 +55,11 @@ final class VisibleCommits {
                 && (wait.waitedNanos() > LONG_WAIT_NANOS || hasGivenUp(wait.lastNanos()) || session.mayBeAwaited());
     }
 
+    /** Ends a wait whose change no longer needs a query. */
+    void endWait() {
+        waiting = null;
+    }
+
     /** Returns a snapshot that sees the transaction, unless the wait for it was in vain. */
     Optional<Snapshot> seeing(int xid) {
         return Optional.ofNullable(seen).filter(snapshot -> snapshot.sees(xid));

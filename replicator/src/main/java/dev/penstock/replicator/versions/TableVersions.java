@@ -54,6 +54,9 @@ public final class TableVersions {
     /** By oid, for the columns of the last announcement. */
     private final Map<Integer, List<List<Integer>>> attributes = new HashMap<>();
 
+    /** By oid, the version that the next events of each announced table get. */
+    private final Map<Integer, TableVersion> present = new HashMap<>();
+
     /** @param systemId of the Postgres cluster */
     public TableVersions(VersionLog log, SourceSession session, BatchAssembler batches, String systemId) {
         this.session = session;
@@ -81,7 +84,9 @@ public final class TableVersions {
             CatalogView view = session.describeAfter(xid, relation);
             Sighting seen = new Sighting(relation, table.keyColumns(), view, at.commitLsn(), commitMicros, xid);
             Migration migration = known.compare(seen);
-            table.setVersion(apply(migration, at, commitMicros, xid, nowNanos).number());
+            TableVersion version = apply(migration, at, commitMicros, xid, nowNanos);
+            table.setVersion(version.number());
+            present.put(relation.oid(), version);
             renderers.put(relation.oid(), table);
             attributes.put(relation.oid(), migration.after().origin().attributes());
             known.described(relation.oid(), view);
@@ -93,6 +98,11 @@ public final class TableVersions {
     /** Returns for each column of an announced table the numbers that it may have in the catalog. It follows {@link #before}. */
     public List<List<Integer>> attributesOf(Relation relation) {
         return attributes.getOrDefault(relation.oid(), List.of());
+    }
+
+    /** Returns the version that the next events of an announced table get. It follows {@link #before}. */
+    public Optional<TableVersion> versionOf(Relation relation) {
+        return Optional.ofNullable(present.get(relation.oid()));
     }
 
     /** Tells of a truncate in the stream, which explains the new files of the table's partitions. */
@@ -299,8 +309,10 @@ public final class TableVersions {
         if (version.isDropped()) {
             renderers.remove(version.origin().oid());
             attributes.remove(version.origin().oid());
+            present.remove(version.origin().oid());
         } else if (renderer != null && !version.isPreview()) {
             renderer.setVersion(version.number());
+            present.put(version.origin().oid(), version);
         }
     }
 }

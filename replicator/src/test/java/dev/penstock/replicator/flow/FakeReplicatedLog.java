@@ -135,6 +135,13 @@ class FakeReplicatedLog implements ReplicatedLog {
         return endOffset - schemaEvents;
     }
 
+    volatile int featureLevel = Feature.LATEST_LEVEL;
+
+    @Override
+    public boolean mayStore(Feature feature) {
+        return feature.isIn(featureLevel);
+    }
+
     volatile int restoredAtLevel = Feature.LATEST_LEVEL;
 
     /** No backfill gets a chunk with this number. */

@@ -158,10 +158,9 @@ class MutatedStreamTest {
                 out,
                 output,
                 List.of(),
-                new UnchangedToastFetcher(
-                        false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0])), versions, 0),
+                new UnchangedToastFetcher(false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0]))),
                 new RestoreDivergence(log, output, List.of(), Lsn.ZERO),
-                (prefix, message) -> message.marks());
+                log);
     }
 
     /** Connection that knows the tables and is mostly within a transaction. */

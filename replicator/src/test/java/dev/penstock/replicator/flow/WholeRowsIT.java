@@ -5,11 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.rows.PgValueReader;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.LaterChange;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.json.UnreadValues;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.testkit.DelayRelay;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,12 +27,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A source that reads unchanged large values. A large value is one letter many times, which the lines show as that letter in brackets. */
+/** A source that re-selects unchanged TOAST values. A large value is one letter many times, which the lines show as that letter in brackets. */
 @Tag("slow")
 class WholeRowsIT extends PostgresTestBase {
 
     private static final String POSTS =
             "create table t(id int primary key, n int, body text); alter table t alter body set storage external";
+
+    private static final String[] PARTITIONED = {
+        "create table t(id int primary key, n int, body text) partition by range (id)",
+        "alter table t alter body set storage external",
+        "create table t0 partition of t for values from (0) to (10)",
+        "create table t1 partition of t for values from (10) to (20)",
+        "insert into t values (1, 0, big('a')), (11, 0, big('b'))"
+    };
 
     @BeforeEach
     void prepare() throws SQLException {
@@ -76,6 +89,26 @@ class WholeRowsIT extends PostgresTestBase {
         return UnreadValues.stored(JsonSlice.of(event.unparsed()));
     }
 
+    /** Returns for each event the action and the index of the first event of the later change that it names, or an empty text. */
+    private List<String> superseders(int count) {
+        List<ChangeEvent> events = changes(count);
+        List<Lsn> commits =
+                events.stream().map(event -> event.position().commitLsn()).toList();
+        return events.stream()
+                .map(event -> LaterChange.stored(JsonSlice.of(event.unparsed()))
+                        .map(later -> later.action().word() + " " + commits.indexOf(later.commitLsn()))
+                        .orElse(""))
+                .toList();
+    }
+
+    private static boolean hasBody(ChangeEvent event) {
+        return JsonSlice.of(event.record()).members().containsKey("body");
+    }
+
+    private static String inLoop(int times, String statements) {
+        return "do $$ begin for i in 1..%d loop %s; commit; end loop; end $$".formatted(times, statements);
+    }
+
     private static void awaitCauses(Replicator replicator, String... causes) {
         await().untilAsserted(
                         () -> assertThat(replicator.status().unreadValues()).containsExactly(causes));
@@ -122,11 +155,255 @@ class WholeRowsIT extends PostgresTestBase {
                         "update {id:1,n:1} [body]",
                         "update {id:2,n:1} [body]",
                         "update {id:3,n:1} [body]",
-                        "update {id:4,n:1,body:<c>} [body]",
+                        "update {id:4,n:1} [body]",
                         "update {id:5,n:1,body:<a>} [body]",
                         "update {id:6,n:1,body:<a>} [body]",
                         "update {id:4,n:1,body:<c>}",
                         "update {id:1,n:8,body:<b>} [body]");
+    }
+
+    @Test
+    void shouldGiveNoValueThatALaterChangeHasWrittenAndNameThatChange() throws SQLException {
+        source.sql(
+                POSTS,
+                "alter table t add doc text, alter doc set storage external",
+                "insert into t select id, 0, big('a'), big('d') from generate_series(1, 4) id",
+                "create table u (like t including all); insert into u table t");
+        commitUnread(
+                "for table t, u",
+                "update t set n = 1 where id = 1",
+                "update t set body = big('b') where id = 1",
+                "update t set body = null where id = 1",
+                "update t set n = 1 where id = 2",
+                "delete from t where id = 2",
+                "update t set n = 1 where id = 3",
+                "update t set id = 2 where id = 3",
+                "update u set n = 1 where id = 4",
+                "update t set n = 1 where id = 4",
+                "truncate u");
+
+        start();
+
+        assertThat(rows(10))
+                .filteredOn(row -> row.startsWith("update"))
+                .containsExactly(
+                        "update {id:1,n:1,doc:<d>} [body, doc]",
+                        "update {id:1,n:1,body:<b>,doc:<d>} [doc]",
+                        "update {id:1,n:1,body:null,doc:<d>} [doc]",
+                        "update {id:2,n:1} [body, doc]",
+                        "update {id:3,n:1} [body, doc]",
+                        "update {id:2,n:1,body:<a>,doc:<d>} [body, doc]",
+                        "update {id:4,n:1} [body, doc]",
+                        "update {id:4,n:1,body:<a>,doc:<d>} [body, doc]");
+        assertThat(superseders(10))
+                .containsExactly("update 1", "", "", "delete 4", "", "update 6", "", "truncate 9", "", "");
+    }
+
+    @Test
+    void shouldNameNoLaterChangeBesideNodesThatDoNotKnowTheMember() throws SQLException {
+        source.log.featureLevel = Feature.EXACT_VALUES.level() - 1;
+        source.sql(POSTS, "insert into t values (1, 0, big('a'))");
+        commitUnread("for table t", "update t set n = 1", "update t set body = big('b')");
+
+        start();
+
+        assertThat(changes(2)).map(WholeRowsIT::unread).containsExactly(List.of("body"), List.of());
+        assertThat(superseders(2)).containsExactly("", "");
+    }
+
+    /** The last one leaves the announcement as it was, although another column has the name body. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "alter table t alter body type text using translate(body, 'a', 'b')",
+                "alter table t alter body type text using translate(body, 'a', 'b'); update t set n = 2",
+                "alter table t alter id type int using 3 - id",
+                "alter publication penstock drop table t; update t set body = big('b'); alter publication penstock add table t",
+                "alter publication penstock set (publish = 'insert'); update t set body = big('b');"
+                        + " alter publication penstock set (publish = 'insert, update, delete, truncate')",
+                "alter table t drop n; update t set body = big('b'), tail = big('c')",
+                "alter table t drop n; alter table t rename body to n; alter table t rename tail to body; alter table t add tail text;"
+                        + " update t set n = big('b')"
+            })
+    void shouldGiveNoValueThatAMigrationMayHaveChanged(String migration) throws SQLException {
+        source.sql(
+                "create table t(id int primary key, n text, body text, tail text); alter table t alter body set storage external",
+                "insert into t values (1, 0, big('a'), ''), (2, 0, big('z'), '')");
+        commitUnread("for table t", "update t set n = 1 where id = 1");
+        source.sql(migration.split("; "));
+
+        start();
+
+        assertThat(rows(1)).first().isEqualTo("update {id:1,n:1,tail:} [body]");
+        assertThat(unread(changes(1).getFirst())).containsExactly("body");
+    }
+
+    /** The order of the ids suggests that the rewrite has come first. */
+    @Test
+    void shouldGiveNoValueOfARewriteThatBeganBeforeTheUpdate() throws SQLException {
+        source.sql(POSTS, "insert into t values (1, 0, big('a'))");
+        commitUnread("for table t");
+        try (Connection other = source.connect();
+                Statement migration = other.createStatement()) {
+            migration.execute("begin; select txid_current()");
+            source.sql("update t set n = 1");
+            migration.execute(
+                    "alter table x.t alter body type text using translate(body, 'a', 'b'), alter body set storage external; commit");
+        }
+        source.sql("insert into t values (2, 0, big('c'))", "update t set n = 1 where id = 2");
+
+        start();
+
+        assertThat(rows(3)).startsWith("update {id:1,n:1} [body]").endsWith("update {id:2,n:1,body:<c>} [body]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "vacuum full t",
+                "alter table t add extra float default random()",
+                "alter table t alter body set not null"
+            })
+    void shouldGiveTheValueAcrossAMigrationThatLeavesItAsItIs(String migration) throws SQLException {
+        source.sql(POSTS, "insert into t values (1, 0, big('a'))");
+        commitUnread("for table t", "update t set n = 1", migration);
+
+        start();
+
+        assertThat(rows(1)).containsExactly("update {id:1,n:1,body:<a>} [body]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldGiveNoValueThatWasWrittenWhileItsPartitionWasDetached(boolean viaRoot) throws SQLException {
+        source.sql(PARTITIONED);
+        commitUnread(
+                "for table t with (publish_via_partition_root = " + viaRoot + ")",
+                "update t set n = 1 where id = 1",
+                "alter table t detach partition t0",
+                "update t0 set body = big('x')",
+                "alter table t attach partition t0 for values from (0) to (10)",
+                "update t set n = 2 where id = 1");
+
+        start();
+
+        assertThat(rows(2)).containsExactly("update {id:1,n:1} [body]", "update {id:1,n:2,body:<x>} [body]");
+    }
+
+    @Test
+    void shouldFollowTheRowsOfARootWithTheFullIdentityByItsPrimaryKey() throws SQLException {
+        source.sql(PARTITIONED);
+        source.sql(
+                "alter table t replica identity full", "create table u (like t including all); insert into u table t");
+        commitUnread(
+                "for table t, u with (publish_via_partition_root)",
+                "update u set n = 1 where id = 1",
+                "update t set n = 1 where id = 1",
+                "update t set n = 1 where id = 11",
+                "update t set body = big('c') where id = 1");
+
+        start();
+
+        assertThat(changes(4)).map(WholeRowsIT::hasBody).containsExactly(true, false, true, true);
+    }
+
+    @Test
+    void shouldReadUnderAGrantOnThePublishedColumns() throws SQLException {
+        source.needs(15, "lists of columns");
+        source.sql(
+                POSTS,
+                "alter table t add secret text",
+                "insert into t values (1, 0, big('a')), (2, 0, big('a'))",
+                "revoke all on t from public; grant select (id, n, body) on t to public");
+        commitUnread("for table t (id, n, body)", "update t set n = 1", "update t set body = big('b') where id = 1");
+        start();
+        changes(3);
+
+        source.sql("update t set n = 2 where id = 1");
+
+        assertThat(rows(4))
+                .containsExactly(
+                        "update {id:1,n:1} [body]",
+                        "update {id:2,n:1,body:<a>} [body]",
+                        "update {id:1,n:1,body:<b>}",
+                        "update {id:1,n:2,body:<b>} [body]");
+    }
+
+    /** Only each partition has a key, so the root has two rows with the id 1. */
+    @ParameterizedTest
+    @ValueSource(strings = {"select", "select (id, n, body, part)"})
+    void shouldReadAPartitionThroughItsAncestor(String privilege) throws SQLException {
+        source.sql(
+                "create table t(id int not null, n int, body text, part int) partition by list (part)",
+                "alter table t alter body set storage external",
+                "create schema hidden",
+                "create table hidden.t0 partition of t (primary key (id)) for values in (0)",
+                "create table hidden.mid partition of t default partition by hash (id)",
+                "create table hidden.t1 partition of hidden.mid (primary key (id)) for values with (modulus 1, remainder 0)",
+                "insert into t values (1, 0, big('a'), 0), (1, 0, big('b'), 1)",
+                "revoke all on t from public; grant " + privilege + " on t to public",
+                "create publication penstock for table t");
+        start();
+
+        source.sql("update t set n = 1");
+
+        assertThat(rows(2))
+                .containsExactlyInAnyOrder(
+                        "update {id:1,n:1,body:<a>,part:0} [body]", "update {id:1,n:1,body:<b>,part:1} [body]");
+    }
+
+    @Test
+    void shouldTryTheQueryOfATableThatIsNotPublishedYet() throws Exception {
+        source.sql(POSTS, "revoke all on t from public; grant select (id) on t to public");
+        int oid = Integer.parseInt(source.ask("select cast(cast('t' as regclass) as oid)"));
+        PgSettings settings = Replicator.settings(source.config(), 1);
+        try (Connection reader = source.connect();
+                Statement role = reader.createStatement()) {
+            role.execute("set role " + SourceHarness.ROLE);
+
+            assertThat(new PgValueReader(settings, reader).trial(oid).orElseThrow())
+                    .contains("needs SELECT on it");
+            source.sql("grant select (body) on t to public");
+            assertThat(new PgValueReader(settings, reader).trial(oid)).isEmpty();
+            source.sql("begin; lock table t");
+            assertThat(new PgValueReader(settings, reader).trial(oid)).isEmpty();
+            source.sql("rollback", "create publication penstock for table t with (publish = 'update')");
+            assertThat(new PgValueReader(settings, reader).trial(oid).orElseThrow())
+                    .contains("leaves out inserts");
+        }
+    }
+
+    @Test
+    void shouldKeepTheBudgetOfAHotRowForItsLastUpdate() throws SQLException {
+        source.sql(POSTS, "insert into t values (1, 0, repeat('-', 5 << 20)), (2, 0, repeat('-', 10000))");
+        commitUnread("for table t", inLoop(20, "update t set n = i"));
+
+        start();
+
+        List<ChangeEvent> events = changes(40);
+        List<ChangeEvent> large = events.stream()
+                .filter(event -> JsonSlice.of(event.key()).written().contains("1"))
+                .toList();
+        assertThat(large).hasSize(20).filteredOn(WholeRowsIT::hasBody).containsExactly(large.getLast());
+        assertThat(superseders(40))
+                .filteredOn(later -> later.startsWith("update"))
+                .hasSize(19);
+        assertThat(events).filteredOn(WholeRowsIT::hasBody).hasSize(21);
+    }
+
+    @Test
+    void shouldNotReadARowThatIsOverItsBudgetAndNameItsTable() throws SQLException {
+        source.sql(
+                POSTS, "insert into t values (1, 0, repeat('-', 12 << 20))", "create publication penstock for table t");
+        Replicator replicator = start();
+        source.sql("update t set n = 1");
+        changes(1);
+
+        // A query would fail now, and add a cause.
+        source.sql("revoke all on t from public", "update t set n = 2");
+
+        assertThat(changes(2)).map(WholeRowsIT::unread).containsExactly(List.of(), List.of("body"));
+        awaitCauses(replicator, "x.t has a row that is updated too often for the size of its unchanged values");
     }
 
     /** Between the two parts are more changes than the source holds in memory. */
@@ -203,7 +480,7 @@ class WholeRowsIT extends PostgresTestBase {
         source.sql(
                 "update t set n = 2",
                 "alter table t rename a to was_a; alter table t rename id to key; alter table t rename to u",
-                "alter table u alter c type bytea using cast(c as bytea), drop d",
+                "alter table u alter c type varchar, drop d",
                 "alter publication penstock set table u (key, n, was_a, b, c)");
 
         source.start(whole(source.config()), source.log, 3);

@@ -4,7 +4,10 @@ import dev.penstock.storage.model.ChangeEvent;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells the values that Postgres has sent from the unchanged ones that a source has read, which can be newer than their event. Stateless. */
+/**
+ * Tells the values that Postgres has sent from the unchanged ones that a source has read. Those that 0.8.0 has stored can be newer than their
+ * event, and an event does not say which version has stored it. Stateless.
+ */
 public final class SentValues {
 
     private SentValues() {}

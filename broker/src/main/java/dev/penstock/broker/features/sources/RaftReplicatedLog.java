@@ -21,6 +21,7 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LargeValues;
@@ -60,6 +61,9 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final ToIntFunction<BackfillState> pace;
     private final ReadWhenApplied<List<BackfillState>> backfills;
     private int streamId = UNKNOWN;
+
+    /** The last feature level that was read. A level never falls. */
+    private volatile int featureLevel;
 
     public RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term) {
         this(source, submitter, state, term, SlotGuard.NONE, any -> Integer.MAX_VALUE);
@@ -105,6 +109,14 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     @Override
     public Optional<ClusterHistory> history() {
         return state.history();
+    }
+
+    @Override
+    public boolean mayStore(Feature feature) {
+        if (!feature.isIn(featureLevel)) {
+            featureLevel = state.featureLevel();
+        }
+        return feature.isIn(featureLevel);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.penstock.replicator.postgres.rows;
 
-import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.feed.ValueRequest;
 import dev.penstock.replicator.pgoutput.BoundedTuple;
 import dev.penstock.storage.model.TableName;
@@ -12,9 +11,10 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The query for a {@link ValueRequest}. Each of its rows has the writer, which is null if the table lacks the row, and then the values. Pure.
+ * The query for a {@link ValueRequest}. Each of its rows has the writer, which is null if the table lacks the row, the size of its texts, and then the values. Pure.
  *
  * @param order the columns of the request's key under their present names
  * @param names the present names of the columns to read, by their index in the request
@@ -22,21 +22,25 @@ import java.util.stream.IntStream;
  * @param isEncoded false for a database whose texts can be any bytes
  */
 record ValueSql(
-        TableShape table, KeyOrderSql order, SequencedMap<Integer, String> names, String rowFilter, boolean isEncoded) {
+        ValueAccess access,
+        KeyOrderSql order,
+        SequencedMap<Integer, String> names,
+        String rowFilter,
+        boolean isEncoded) {
 
     /**
      * The size is limited twice. The stored size costs nothing to ask for, and keeps Postgres from reading far more than it sends. The size of
      * the texts limits what arrives, also if the values are compressed well.
      */
     private static final String QUERY = """
-            select cast(cast(writer as text) as bigint), %1$s
+            select cast(cast(writer as text) as bigint), bytes, %1$s
             from (select *, sum(bytes) over (order by n rows unbounded preceding) - bytes as earlier
               from (select *, cast(0 as bigint) + %2$s as bytes
                 from (select n, writer, %3$s
                   from (select k.n, found.*, sum(cast(0 as bigint) + %4$s)
                           over (order by k.n rows between unbounded preceding and 1 preceding) as earlier
                         from unnest(%5$s) with ordinality k(%6$s, wanted, n)
-                        left join lateral (select xmin as writer, %7$s from %8$s t where %9$s limit 1) found on true) stored
+                        left join lateral (select %11$s as writer, %7$s from %8$s t where %9$s limit 1) found on true) stored
                   where coalesce(earlier, 0) <= %10$d order by n offset 0) texts) sizes) sums
             where earlier <= %10$d order by n""";
 
@@ -65,9 +69,12 @@ record ValueSql(
                         ", ",
                         i -> "case when substr(k.wanted, %d, 1) = '1' then t.%s end as c%d"
                                 .formatted(i + 1, TableName.quoted(columns.get(i)), i)),
-                (table.storesRows() ? "only " : "") + table.name().sql(),
-                hasKey(keyCount) + (rowFilter.isEmpty() ? "" : " and (" + rowFilter + ")"),
-                request.maxBytes());
+                access.from(),
+                Stream.of(hasKey(keyCount), rowFilter, access.constraint())
+                        .filter(condition -> !condition.isEmpty())
+                        .collect(Collectors.joining(") and (", "(", ")")),
+                request.maxBytes(),
+                access.showsWriter() ? "xmin" : "0");
     }
 
     /** Of a row that is too large for an event it sends the values that are not the cause. */
