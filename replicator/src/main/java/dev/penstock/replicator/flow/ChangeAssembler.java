@@ -217,6 +217,7 @@ final class ChangeAssembler {
                 event = table.render(at, commitMicros, xid, change);
             }
             event = values.addTo(event, table, change, limit.maxBytes(), this::storesExactValues);
+            event = withOldRow(event, table.relation(), change);
             limit.report(event);
             batches.add(context.addTo(event), nowNanos);
             for (SourceTask task : tasks) {
@@ -244,6 +245,14 @@ final class ChangeAssembler {
                 change,
                 new PgOutputMessage.Begin(commitLsn, commitMicros, xid),
                 nowNanos);
+    }
+
+    private ChangeEvent withOldRow(ChangeEvent event, Relation relation, PgOutputMessage.RowChange change) {
+        return partitions
+                .unexpectedOldRow(change, () -> versions.versionOf(relation))
+                .filter(_ -> storesExactValues())
+                .map(old -> event.withMetadata(old.written()))
+                .orElse(event);
     }
 
     private boolean storesExactValues() {

@@ -3,10 +3,15 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.OldRow;
 import dev.penstock.storage.model.ChangeEvent;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Partitioned tables, published as one table or by their leaves. */
 class PartitionCasesIT extends PostgresTestBase {
@@ -83,12 +88,46 @@ class PartitionCasesIT extends PostgresTestBase {
         List<ChangeEvent> events = source.events(9);
         assertThat(EventText.lines(events).subList(3, 9))
                 .containsExactly(
-                        "update x.f key={\"id\":11} {\"id\":11,\"v\":\"b\"} unchanged=[\"big\"]",
-                        "update x.f key={\"id\":12} {\"id\":12,\"v\":\"b\"} was={\"id\":11} unchanged=[\"big\"]",
+                        "update x.f key={\"id\":11} {\"id\":11,\"v\":\"b\"} unchanged=[\"big\"] unparsed=[],\"old_row\":\"key\"",
+                        "update x.f key={\"id\":12} {\"id\":12,\"v\":\"b\"} was={\"id\":11} unchanged=[\"big\"] unparsed=[],\"old_row\":\"key\"",
                         "delete x.f key={\"id\":12} {\"id\":12}",
                         "insert x.f key={\"id\":13} {\"id\":13,\"v\":null,\"big\":\"z\"}",
                         "update x.f key={\"id\":13} {\"id\":13,\"v\":\"c\",\"big\":\"z\"} was={\"v\":null}",
                         "delete x.f key={\"id\":13} {\"id\":13,\"v\":\"c\",\"big\":\"z\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"full, 12, -, KEY", "default, 12, FULL, -", "full, 11, -, -", "default, 11, -, -"})
+    void shouldTellForEachUpdateWhetherItsOldRowIsWhole(String identity, int level, String ofFull, String ofKeyed)
+            throws SQLException {
+        // given
+        source.log.featureLevel = level;
+        source.sql(
+                "create table f(id int primary key, n int, v text) partition by range (id)",
+                "create table f1 partition of f for values from (0) to (10)",
+                "create table f2(v text, n int, id int not null)",
+                "alter table f attach partition f2 for values from (10) to (20)",
+                "alter table f replica identity " + identity,
+                "alter table f1 replica identity full",
+                "insert into f values (1, 0, null), (11, 0, null)");
+        source.publish("for table f with (publish_via_partition_root = true)");
+
+        // when
+        source.sql(
+                "update f set v = 'a' where id = 11",
+                "update f set v = 'a' where id = 1",
+                "update f set id = 12 where id = 11");
+
+        // then
+        List<ChangeEvent> events = source.events(3);
+        assertThat(events)
+                .map(event -> new String(event.changes(), StandardCharsets.UTF_8))
+                .containsExactly("", "{\"v\":null}", "{\"id\":11}");
+        assertThat(events)
+                .map(event -> OldRow.stored(JsonSlice.of(event.unparsed()))
+                        .map(OldRow::name)
+                        .orElse("-"))
+                .containsExactly(ofKeyed, ofFull, ofKeyed);
     }
 
     @Test
