@@ -24,6 +24,8 @@ final class Comparison {
         OPEN
     }
 
+    static final Comparison OF_TEXTS = new Comparison(Mode.TEXT, null);
+
     private final Mode mode;
     private final @Nullable Numeral literalNumber;
     private final @Nullable Instant literalMoment;

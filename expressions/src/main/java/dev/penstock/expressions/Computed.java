@@ -83,7 +83,7 @@ sealed interface Computed extends Expression {
                     return value;
                 }
                 missing |= value.isMissing();
-                values.add(value);
+                values.add(TextRule.asArgument(operand.expression(), value, evaluation));
             }
             return missing ? Value.Missing.NULL : of(values, evaluation);
         }

@@ -1,10 +1,13 @@
 package dev.penstock.expressions;
 
+import dev.penstock.base.alerts.UnsentValue;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.MalformedJsonException;
 import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ final class Evaluation {
     private final Value[] slots;
     private final Steps steps = new Steps();
     private boolean needsSameTypes;
+    private boolean needsOldValues;
     private int fragmentsRead;
     private long bytesRead;
     private @Nullable List<String> unchanged;
@@ -43,6 +47,12 @@ final class Evaluation {
     /** Lets every comparison of different types fail. */
     Evaluation withSameTypes() {
         needsSameTypes = true;
+        return this;
+    }
+
+    /** @param needed true if an old value that Postgres has not sent is unknown, and false if it is missing */
+    Evaluation needingOldValues(boolean needed) {
+        needsOldValues = needed;
         return this;
     }
 
@@ -122,6 +132,10 @@ final class Evaluation {
         }
     }
 
+    ComparedType typeOf(Expression operand) {
+        return ComparedType.of(operand, event.names());
+    }
+
     /** Returns what the event calls a column that the expression names. */
     String column(String name) {
         return event.names().column(name);
@@ -141,6 +155,42 @@ final class Evaluation {
             bytesRead += json.length();
         }
         return names.contains(column(column));
+    }
+
+    /**
+     * Returns whether an absent member is unknown, because Postgres has not sent the old value of its column.
+     *
+     * @param isNested whether the member lies within the column, which the event may then have
+     */
+    boolean lacksOldValue(Fragment fragment, String name, boolean isNested) {
+        return needsOldValues
+                && event instanceof EventValues.Stored(EventAt stored)
+                && stored.mayLackOldValue(fragment, name)
+                && !(isNested && has(fragment, column(name)));
+    }
+
+    private boolean has(Fragment fragment, String column) {
+        JsonSlice json = event.fragment(fragment);
+        bytesRead += json.length();
+        return json.members().containsKey(column);
+    }
+
+    /** Returns the failure of a member whose value Postgres has not sent. */
+    Value unsent(String place, String name, boolean isOld) {
+        UnsentValue value = new UnsentValue(
+                TableName.text(text(MetadataMember.SCHEMA), text(MetadataMember.TABLE)), column(name), isOld);
+        String cause = isOld
+                ? "Postgres has not sent the old value of " + value.column()
+                : "the update did not change this large value";
+        return new Value.Failed(
+                place + ": " + cause + ", so the event does not have it; "
+                        + (makesMessage() ? "test for it with has(), or " : "") + "run "
+                        + value.cure(text(MetadataMember.STREAM)) + ", so that later events have it",
+                Optional.of(value));
+    }
+
+    private String text(MetadataMember member) {
+        return event.metadata(member) instanceof Value.Text(String text) ? text : "";
     }
 
     private List<String> lacking(List<String> columns) {

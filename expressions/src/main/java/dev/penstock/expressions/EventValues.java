@@ -43,7 +43,7 @@ sealed interface EventValues {
         }
 
         /** The last fragment is there only if it is not empty. */
-        private JsonSlice stored(int index) {
+        JsonSlice stored(int index) {
             byte[] bodies = event.bodies().get();
             int at = event.columns().bodyStart(event.index());
             for (int i = 0; i < index; i++) {

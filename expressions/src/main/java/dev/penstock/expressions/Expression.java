@@ -55,15 +55,24 @@ sealed interface Expression
         }
 
         private Value unsent(Evaluation evaluation) {
-            return new Value.Failed(
-                    place + ": the update did not change this large value, so the event does not have it; "
-                            + (evaluation.makesMessage() ? "test for it with has(), or " : "")
-                            + "set REPLICA IDENTITY FULL",
-                    column().map(evaluation::column));
+            return evaluation.unsent(place, column().orElseThrow(), /* isOld= */ false);
         }
 
         @Override
         public Value orAbsent(Evaluation evaluation) {
+            Value value = asSent(evaluation);
+            String column = value == Value.Missing.ABSENT ? rowColumn().orElse(null) : null;
+            return column != null && evaluation.lacksOldValue(fragment, column, path.size() > 1)
+                    ? evaluation.unsent(place, column, /* isOld= */ true)
+                    : value;
+        }
+
+        /** Returns whether its presence is a fact of the event. That of an old value tells of a change, and that of a nested one of a value. */
+        boolean isColumnOfEvent() {
+            return fragment == Fragment.RECORD && path.size() == 1;
+        }
+
+        private Value asSent(Evaluation evaluation) {
             evaluation.steps().take(1);
             Value value = evaluation.member(fragment, slot);
             if (needsOmitted(value, evaluation)) {
@@ -201,8 +210,16 @@ sealed interface Expression
             implements Condition {
         @Override
         public Value on(Evaluation evaluation) {
-            return comparison.test(
-                    op, left.on(evaluation), right.on(evaluation), leftPlace, rightPlace, evaluation.needsSameTypes());
+            Value one = left.on(evaluation);
+            Value other = right.on(evaluation);
+            Comparison chosen = comparison;
+            if (one instanceof Value.Text && other instanceof Value.Text) {
+                TextRule rule = TextRule.of(left, right, evaluation);
+                one = rule.left(one, evaluation.steps());
+                other = rule.right(other, evaluation.steps());
+                chosen = rule.comparison(op, comparison);
+            }
+            return chosen.test(op, one, other, leftPlace, rightPlace, evaluation.needsSameTypes());
         }
     }
 
@@ -250,7 +267,7 @@ sealed interface Expression
     record Has(Member member) implements Condition {
         @Override
         public Value on(Evaluation evaluation) {
-            Value value = member.orAbsent(evaluation);
+            Value value = member.isColumnOfEvent() ? member.asSent(evaluation) : member.orAbsent(evaluation);
             return value instanceof Value.Failed ? value : Value.Bool.of(value != Value.Missing.ABSENT);
         }
     }
@@ -265,13 +282,20 @@ sealed interface Expression
 
         @Override
         public Value on(Evaluation evaluation) {
-            Value value = of.on(evaluation);
+            ComparedType type = values.get(0) instanceof Value.Text ? evaluation.typeOf(of) : ComparedType.UNTYPED;
+            TextRule rule = new TextRule(type, type);
+            Value value = rule.left(of.on(evaluation), evaluation.steps());
             Value result = Value.Bool.FALSE;
             for (int i = 0; i < values.size() && result == Value.Bool.FALSE; i++) {
                 evaluation.steps().take(1);
-                result = comparisons
-                        .get(i)
-                        .test(Op.EQUAL, value, values.get(i), place, place, evaluation.needsSameTypes());
+                result = rule.comparison(Op.EQUAL, comparisons.get(i))
+                        .test(
+                                Op.EQUAL,
+                                value,
+                                rule.right(values.get(i), evaluation.steps()),
+                                place,
+                                place,
+                                evaluation.needsSameTypes());
             }
             return result;
         }
@@ -292,12 +316,19 @@ sealed interface Expression
                 return new Value.Failed(
                         array.place() + ": expected at most " + FragmentReader.MAX_ELEMENTS + " elements");
             }
-            Value value = of.on(evaluation);
+            TextRule rule = TextRule.of(array, of, evaluation);
+            Value value = rule.right(of.on(evaluation), evaluation.steps());
+            Comparison chosen = value instanceof Value.Text ? rule.comparison(Op.EQUAL, comparison) : comparison;
             Value result = Value.Bool.FALSE;
             for (Value element : elements.values()) {
                 evaluation.steps().take(1);
-                Value same =
-                        comparison.test(Op.EQUAL, element, value, array.place(), place, evaluation.needsSameTypes());
+                Value same = chosen.test(
+                        Op.EQUAL,
+                        rule.left(element, evaluation.steps()),
+                        value,
+                        array.place(),
+                        place,
+                        evaluation.needsSameTypes());
                 if (same == Value.Bool.TRUE) {
                     return same;
                 }
@@ -314,9 +345,14 @@ sealed interface Expression
         @Override
         public Value on(Evaluation evaluation) {
             Value value = of.on(evaluation);
-            return value instanceof Value.Text text
-                    ? Value.Bool.of(pattern.matches(text.text(), evaluation.steps()))
-                    : notText(value, place);
+            if (!(value instanceof Value.Text(String text))) {
+                return notText(value, place);
+            }
+            Steps steps = evaluation.steps();
+            return Value.Bool.of(
+                    evaluation.typeOf(of) == ComparedType.CASELESS
+                            ? pattern.inLowerCase().matches(TextRule.lowerCase(text, steps), steps)
+                            : pattern.matches(text, steps));
         }
     }
 
@@ -325,17 +361,23 @@ sealed interface Expression
             implements Condition {
         @Override
         public Value on(Evaluation evaluation) {
-            Value value = of.on(evaluation);
-            Value wanted = argument.on(evaluation);
+            Value value = TextRule.asArgument(of, of.on(evaluation), evaluation);
+            Value wanted = TextRule.asArgument(argument, argument.on(evaluation), evaluation);
             if (value instanceof Value.Failed) {
                 return value;
             }
             if (!(wanted instanceof Value.Text part)) {
                 return notText(wanted, argumentPlace);
             }
-            return value instanceof Value.Text text
-                    ? Value.Bool.of(method.holds(text.text(), part.text(), evaluation.steps()))
-                    : notText(value, place);
+            if (!(value instanceof Value.Text(String text))) {
+                return notText(value, place);
+            }
+            Steps steps = evaluation.steps();
+            return Value.Bool.of(
+                    evaluation.typeOf(of) == ComparedType.CASELESS
+                            ? method.holds(
+                                    TextRule.lowerCase(text, steps), TextRule.lowerCase(part.text(), steps), steps)
+                            : method.holds(text, part.text(), steps));
         }
     }
 

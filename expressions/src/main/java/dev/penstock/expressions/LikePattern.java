@@ -25,6 +25,9 @@ final class LikePattern {
 
     final String text;
 
+    /** Is made when a citext first needs it. Threads that race each make one. */
+    private volatile @Nullable LikePattern lowerCase;
+
     /** Throws {@link IllegalArgumentException} saying what is wrong. */
     LikePattern(String pattern) {
         this.text = pattern;
@@ -55,6 +58,15 @@ final class LikePattern {
             return new Piece(all, null);
         }
         return new Piece(all, new TextSearch(new String(all, 0, all.length)));
+    }
+
+    LikePattern inLowerCase() {
+        LikePattern known = lowerCase;
+        if (known == null) {
+            known = new LikePattern(Texts.mapped(text, Character::toLowerCase));
+            lowerCase = known;
+        }
+        return known;
     }
 
     /** Returns whether it looks at more than the ends of a text. */

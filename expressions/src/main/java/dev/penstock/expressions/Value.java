@@ -1,5 +1,6 @@
 package dev.penstock.expressions;
 
+import dev.penstock.base.alerts.UnsentValue;
 import dev.penstock.storage.json.JsonSlice;
 import java.time.Instant;
 import java.util.List;
@@ -59,9 +60,9 @@ sealed interface Value {
     /**
      * The evaluation failed.
      *
-     * @param unsent the column, if the cause is that Postgres has not sent its unchanged value
+     * @param unsent present if the cause is that Postgres has not sent a value
      */
-    record Failed(String reason, Optional<String> unsent) implements Value {
+    record Failed(String reason, Optional<UnsentValue> unsent) implements Value {
         Failed(String reason) {
             this(reason, Optional.empty());
         }

@@ -1,13 +1,11 @@
 package dev.penstock.expressions;
 
-import dev.penstock.base.alerts.UnsentValue;
 import dev.penstock.expressions.FilterResult.Verdict;
 import dev.penstock.storage.model.TableName;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -42,8 +40,10 @@ public final class Where {
     private final Set<String> oldValues;
     private final Set<String> allColumns = new TreeSet<>();
     private final List<String> quotedNames;
+    private final boolean needsOldValues;
 
-    private Where(Expression expression, List<String> conditions, Parser parser) {
+    private Where(Expression expression, List<String> conditions, Parser parser, boolean needsOldValues) {
+        this.needsOldValues = needsOldValues;
         this.expression = expression;
         this.conditions = conditions;
         this.members = parser.members();
@@ -64,11 +64,16 @@ public final class Where {
 
     /** Throws {@link ExpressionRefused} saying what is wrong with the text, and where. */
     public static Where compile(String text) {
+        return compile(text, /* acceptsMissingOldValues= */ false);
+    }
+
+    /** @param acceptsMissingOldValues true if an old value that Postgres has not sent counts as missing, and not as unknown */
+    public static Where compile(String text, boolean acceptsMissingOldValues) {
         requireShort(text);
         Parser parser = new Parser(text, Purpose.FILTER);
         Expression expression = parser.condition();
         List<String> conditions = conjuncts(expression).size() > 1 ? parser.lastJoined() : List.of(text.strip());
-        return new Where(expression, conditions, parser);
+        return new Where(expression, conditions, parser, !acceptsMissingOldValues);
     }
 
     private static List<Expression> conjuncts(Expression expression) {
@@ -104,13 +109,23 @@ public final class Where {
         return new ShapeEvaluation(shape).of(expression).mayBeTrue();
     }
 
-    /** Returns true only if the expression is true for all events of this shape. */
+    /** Returns true only if the expression is true for all events of this shape, without the value of any column of their row. */
     public boolean isAlwaysTrue(EventShape shape) {
         ShapeEvaluation evaluation = new ShapeEvaluation(shape);
         return holds(
                 expression,
                 true,
-                (test, wanted) -> evaluation.of(test).equals(ShapeEvaluation.Outcomes.of(wanted.booleanValue())));
+                (test, wanted) -> !readsRow(test)
+                        && evaluation.of(test).equals(ShapeEvaluation.Outcomes.of(wanted.booleanValue())));
+    }
+
+    private static boolean readsRow(Expression part) {
+        return switch (part) {
+            case Expression.Has has when has.member().isColumnOfEvent() -> false;
+            case Expression.Member member ->
+                member.fragment() != Fragment.CHANGES && member.rowColumn().isPresent();
+            default -> ShapeEvaluation.operands(part).stream().anyMatch(Where::readsRow);
+        };
     }
 
     /** Returns the columns that it reads as documents, arrays or long texts. */
@@ -200,15 +215,19 @@ public final class Where {
 
     /** Also fails if the result depends on values that are unequal only because their types differ. */
     public FilterResult evaluateWithSameTypes(EventAt event) {
-        FilterResult result = evaluateOnce(event, new Evaluation(event, members, slots).withSameTypes());
+        FilterResult result = evaluateOnce(evaluation(event).withSameTypes());
         return result.verdict() == Verdict.FAILED ? result : evaluate(event);
     }
 
     private FilterResult evaluateOnce(EventAt event) {
-        return evaluateOnce(event, new Evaluation(event, members, slots));
+        return evaluateOnce(evaluation(event));
     }
 
-    private FilterResult evaluateOnce(EventAt event, Evaluation evaluation) {
+    private Evaluation evaluation(EventAt event) {
+        return new Evaluation(event, members, slots).needingOldValues(needsOldValues);
+    }
+
+    private FilterResult evaluateOnce(Evaluation evaluation) {
         Value value;
         try {
             value = truth(expression, evaluation);
@@ -216,12 +235,7 @@ public final class Where {
             value = new Value.Failed("the evaluation took " + exceeded.getMessage());
         }
         if (value instanceof Value.Failed failed) {
-            Optional<UnsentValue> unsent = failed.unsent()
-                    .map(column -> new UnsentValue(
-                            TableName.text(
-                                    event.subject().schema(), event.subject().name()),
-                            column));
-            return new FilterResult(Verdict.FAILED, failed.reason(), evaluation.cost(), unsent);
+            return new FilterResult(Verdict.FAILED, failed.reason(), evaluation.cost(), failed.unsent());
         }
         Verdict verdict = value == Value.Bool.TRUE ? Verdict.MATCHES : Verdict.DOES_NOT_MATCH;
         return new FilterResult(verdict, "", evaluation.cost());
@@ -253,7 +267,7 @@ public final class Where {
 
     /** Returns the first condition that keeps the event out. Call it only if {@link #evaluate} says that it does not match. */
     public Unmet unmet(EventAt event) {
-        Evaluation evaluation = new Evaluation(event, members, slots);
+        Evaluation evaluation = evaluation(event);
         List<Expression> parts = conjuncts(expression);
         for (int i = 0; i < parts.size(); i++) {
             Value value = truth(parts.get(i), evaluation);

@@ -172,9 +172,9 @@ public record StateSurvey(
      * What a group reads and Postgres sends only with REPLICA IDENTITY FULL.
      *
      * @param hazards the risks that it runs without having accepted them
-     * @param largeValue the cause of the last failure of its filter
+     * @param value the cause of the last failure of its filter
      */
-    public record Unsent(List<Hazard> hazards, Set<Risk> accepted, Optional<UnsentValue> largeValue) {
+    public record Unsent(List<Hazard> hazards, Set<Risk> accepted, Optional<UnsentValue> value) {
         public static final Unsent NONE = new Unsent(List.of(), Set.of(), Optional.empty());
     }
 
@@ -210,7 +210,7 @@ public record StateSurvey(
         }
 
         public boolean filterFails() {
-            return filterFailures > 0 || unsent.largeValue().isPresent();
+            return filterFailures > 0 || unsent.value().isPresent();
         }
 
         public boolean hasSomethingToReport() {

@@ -167,9 +167,11 @@ public final class EventRenderer {
                 group.name(),
                 stored.bound(view, group),
                 deadLetter -> stored.ofEarlierGroups(view, group, deadLetter),
-                event -> removals.isEmpty() || event.deadLetter().isPresent()
+                event -> removals.isEmpty()
                         ? event
-                        : removals.get().delivered(event),
+                        : event.deadLetter().isPresent()
+                                ? removals.get().redriven(event)
+                                : removals.get().delivered(event),
                 isFinal && !AcceptedRisks.of(group.config()).contains(Risk.MISSING_LARGE_VALUES));
     }
 
@@ -254,6 +256,16 @@ public final class EventRenderer {
                 event.batch().columns().position(event.index()).epoch(),
                 version,
                 ColumnNames.shown(version, event.batch()::names));
+    }
+
+    /** Returns whether the event cannot be rendered, because its message would hide that it lacks a value. */
+    public boolean lacksValue(GroupEvent event) {
+        try {
+            render(event);
+            return false;
+        } catch (TransformFailed failed) {
+            return failed.lacksValue();
+        }
     }
 
     /** For a list, which shows a message without its event if the transform fails. */

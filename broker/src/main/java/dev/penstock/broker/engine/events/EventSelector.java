@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.events;
 
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.engine.planning.ReaderFilter;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.Where;
 import dev.penstock.expressions.lineage.StreamNames;
@@ -55,25 +56,25 @@ public record EventSelector(
     }
 
     /** For a reader that may see the whole stream. Throws {@link IllegalArgumentException} saying what is wrong with the filter. */
-    public static EventSelector of(EventFilter asked) {
-        boolean named = namesMessages(asked);
+    public static EventSelector of(ReaderFilter asked) {
+        boolean named = namesMessages(asked.filter());
         return new EventSelector(compile(asked), Optional.empty(), queue -> named, false);
     }
 
     /**
      * For a reader that may see what {@code granted} selects. It gets documents and messages to queues only if that filter
-     * names them, because the reader chooses {@code asked} itself. Throws as {@link #of(EventFilter)} does.
+     * names them, because the reader chooses {@code asked} itself. Throws as {@link #of(ReaderFilter)} does.
      *
      * @param followsTables of {@code granted}, see {@link GroupFilter#followingTables}
      */
-    public static EventSelector of(EventFilter asked, EventFilter granted, boolean followsTables) {
-        boolean named = namesMessages(granted);
+    public static EventSelector of(ReaderFilter asked, ReaderFilter granted, boolean followsTables) {
+        boolean named = namesMessages(granted.filter());
         return new EventSelector(
                 compile(asked).map(GroupFilter::narrowing),
                 compile(granted).map(filter -> filter.followingTables(followsTables)),
                 queue -> named,
                 false,
-                !granted.tables().isEmpty(),
+                !granted.filter().tables().isEmpty(),
                 ReaderTransforms.NONE);
     }
 
@@ -85,8 +86,8 @@ public record EventSelector(
         return filter.actions().contains(Action.MESSAGE.word());
     }
 
-    private static Optional<GroupFilter> compile(EventFilter filter) {
-        return filter.equals(EventFilter.ALL) ? Optional.empty() : Optional.of(GroupFilter.compile(filter));
+    private static Optional<GroupFilter> compile(ReaderFilter filter) {
+        return filter.filter().equals(EventFilter.ALL) ? Optional.empty() : Optional.of(GroupFilter.compile(filter));
     }
 
     boolean evaluatesValues() {

@@ -4,6 +4,7 @@ import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.expressions.EventAt;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.Where;
+import dev.penstock.expressions.lineage.ColumnNames;
 import dev.penstock.expressions.transforms.ColumnRewriter;
 import dev.penstock.expressions.transforms.ContextRule;
 import dev.penstock.expressions.transforms.EventBody;
@@ -13,7 +14,9 @@ import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.MessageColumns;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Evaluates the expression of a reader on events as its token shows them. On the stored values an expression such as {@code
@@ -23,6 +26,9 @@ final class GrantedValues {
 
     private final ColumnRewriter rewriter;
     private final ContextRule contextRule;
+
+    /** By the number of a version. A hidden column must look like one that the table does not have. */
+    private final Map<Integer, ColumnNames> names = new HashMap<>();
 
     GrantedValues(BoundTransform granted) {
         this.rewriter = new ColumnRewriter(List.of(granted.rules()));
@@ -47,9 +53,12 @@ final class GrantedValues {
     }
 
     private EventAt shown(LogBatch batch, int i, EventBody body) {
+        ColumnNames shownNames = rewriter.shown(subject(batch, i), batch.version(i))
+                .map(version -> names.computeIfAbsent(version.number(), _ -> ColumnNames.asWritten(version)))
+                .orElse(ColumnNames.AS_WRITTEN);
         byte[] context = contextRule.shown(EventRenderer.storedContext(batch, i));
         if (context.length == 0) {
-            return new EventAt(batch.header(), alone(batch.columns(), i, body), 0, body::bytes);
+            return new EventAt(batch.header(), alone(batch.columns(), i, body), 0, body::bytes, shownNames);
         }
         int length = body.to() - body.from();
         byte[] both = ByteBuffer.allocate(length + context.length)
@@ -58,7 +67,7 @@ final class GrantedValues {
                 .array();
         EventBatch.Columns index = alone(batch.columns(), i, new EventBody(both, 0, length, false))
                 .with(MessageColumns.NONE, new ContextColumn(new int[] {1}, new int[] {0, context.length}));
-        return new EventAt(batch.header(), index, 0, () -> both);
+        return new EventAt(batch.header(), index, 0, () -> both, shownNames);
     }
 
     private static EventSubject subject(LogBatch batch, int i) {

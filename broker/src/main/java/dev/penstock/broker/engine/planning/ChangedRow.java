@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.expressions.EventAt;
 import dev.penstock.expressions.RowCondition;
 import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.JsonOutput;
@@ -36,7 +37,7 @@ final class ChangedRow {
         this.values = JsonSlice.of(event.record()).members();
         this.unchanged = JsonSlice.of(event.unchanged()).texts();
         Map<String, JsonSlice> changes = JsonSlice.of(event.changes()).members();
-        boolean namesAll = event.action() != Action.UPDATE || namesAllChanges();
+        boolean namesAll = event.action() != Action.UPDATE || namesAllChanges(batch.valuesAt(i));
         this.omitted = Omissions.of(event).record().keySet();
         List<String> oldOmitted = Omissions.oldValuesOf(event);
         values.forEach((column, value) -> {
@@ -46,12 +47,9 @@ final class ChangedRow {
         });
     }
 
-    /** Postgres updates a table without a key only with REPLICA IDENTITY FULL. A partition can have another identity than its root. */
-    private boolean namesAllChanges() {
-        return !hasKey()
-                || version.filter(table -> table.replicaIdentity() == TableVersion.ReplicaIdentity.FULL
-                                && table.origin().partitions().oids().isEmpty())
-                        .isPresent();
+    /** Postgres updates a table without a key only with REPLICA IDENTITY FULL, which tells also for an event without a version. */
+    private boolean namesAllChanges(EventAt update) {
+        return !hasKey() || update.hasWholeOldRow();
     }
 
     boolean hasKey() {

@@ -142,7 +142,7 @@ public final class GroupFilter {
                         group.id(),
                         false);
             case GROUP, PULSE, WEBHOOK, SINK ->
-                compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
+                compile(group.config(), group.id())
                         .followingTables(group.followsTables())
                         .withRemovalsAndEndOf(group);
         };
@@ -178,13 +178,21 @@ public final class GroupFilter {
             throw new IllegalArgumentException(
                     "expected the mode changes and the action delete with remove_unmatched, because a removal is a delete");
         }
-        return compile(config.filter(), config.mode(), 0, followsMigrations(config));
+        return compile(config, 0);
+    }
+
+    private static GroupFilter compile(GroupConfig config, int groupId) {
+        return compile(
+                ReaderFilter.of(config),
+                config.mode(),
+                groupId,
+                MigrationField.of(config).isPresent());
     }
 
     /** Compiles a filter for choosing among messages that a group has got. Without actions and an expression it selects schema events too. */
     public static GroupFilter amongDelivered(EventFilter filter) {
         return compile(
-                        filter,
+                        ReaderFilter.of(filter),
                         GroupConfig.Mode.CHANGES,
                         0,
                         filter.actions().isEmpty() && filter.where().isEmpty())
@@ -193,15 +201,16 @@ public final class GroupFilter {
 
     /** Compiles a filter for the mode changes. */
     public static GroupFilter compile(EventFilter filter) {
+        return compile(ReaderFilter.of(filter));
+    }
+
+    public static GroupFilter compile(ReaderFilter filter) {
         return compile(filter, GroupConfig.Mode.CHANGES, 0, false);
     }
 
-    private static boolean followsMigrations(GroupConfig config) {
-        return MigrationField.of(config).isPresent();
-    }
-
     private static GroupFilter compile(
-            EventFilter filter, GroupConfig.Mode mode, int groupId, boolean followsMigrations) {
+            ReaderFilter ofReader, GroupConfig.Mode mode, int groupId, boolean followsMigrations) {
+        EventFilter filter = ofReader.filter();
         FilterNames names = new FilterNames(filter.tables());
         Set<Action> actions = EnumSet.noneOf(Action.class);
         for (String word : filter.actions()) {
@@ -223,7 +232,8 @@ public final class GroupFilter {
         if (followsMigrations) {
             actions.add(Action.SCHEMA);
         }
-        Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
+        Where where =
+                filter.where().isEmpty() ? null : Where.compile(filter.where(), ofReader.acceptsMissingOldValues());
         return new GroupFilter(
                 names,
                 actions,
@@ -231,7 +241,7 @@ public final class GroupFilter {
                 namesSchema,
                 followsMigrations && groupId != 0,
                 where,
-                filter.where(),
+                filter.where() + (ofReader.acceptsMissingOldValues() ? "\1" : ""),
                 null,
                 groupId,
                 false);

@@ -9,6 +9,7 @@ import dev.penstock.expressions.RowCondition;
 import dev.penstock.expressions.Where;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Removals {
 
     private static final String UNDECIDED =
-            "the filter reads a large value that the update did not change, so the event lacks it; REPLICA IDENTITY FULL supplies such values";
+            "the filter reads a large value that the update did not change, so the event lacks it; after `penstock sources replica-identity` later events have such values";
 
     private final Where where;
     private final RowCondition condition;
@@ -59,6 +60,9 @@ public final class Removals {
     /** Returns the verdict on an event for which the expression is not true, or needs a value that Postgres has not sent. */
     FilterResult reconsider(LogBatch batch, int i, FilterResult unmatched) {
         long cost = unmatched.cost() * (3 + former.size());
+        if (isUndecidedDelete(batch, i, unmatched)) {
+            return new FilterResult(FilterResult.Verdict.MATCHES, "", cost);
+        }
         boolean isUndecided = isUndecided(batch, i);
         if (isUndecided && ofSink) {
             // A sink gets the value from the source before it writes.
@@ -76,6 +80,11 @@ public final class Removals {
                 : leaving(batch, i).isPresent();
         return new FilterResult(
                 isNeeded ? FilterResult.Verdict.MATCHES : FilterResult.Verdict.DOES_NOT_MATCH, "", cost);
+    }
+
+    /** The reader may hold the row of a delete that lacks a value which the filter needs, so it gets a removal. */
+    private static boolean isUndecidedDelete(LogBatch batch, int i, FilterResult result) {
+        return batch.columns().action(i) == Action.DELETE && result.unsent().isPresent();
     }
 
     /** Returns whether only a large value that the event lacks can tell if its row matches. */
@@ -130,7 +139,11 @@ public final class Removals {
         if (action != Action.UPDATE && action != Action.DELETE && action != Action.READ) {
             return event;
         }
-        if (!matches(event)) {
+        FilterResult result = where.evaluate(batch.valuesAt(i));
+        if (isUndecidedDelete(batch, i, result)) {
+            return removal(event);
+        }
+        if (result.verdict() == FilterResult.Verdict.DOES_NOT_MATCH) {
             return leaving(batch, i).map(row -> removal(event, row)).orElse(event);
         }
         if (action == Action.UPDATE && batch.columns().keyHash(i) == 0) {
@@ -138,6 +151,14 @@ public final class Removals {
             return mayBeHeld(batch.valuesAt(i), row) ? event : event.replacedBy(row.asInsert());
         }
         return event;
+    }
+
+    /** A dead letter is sent as it is, unless it is a delete that the filter could not decide before the reader asked for removals. */
+    public GroupEvent redriven(GroupEvent event) {
+        boolean hasFailed = event.deadLetter()
+                .filter(letter -> letter.reason().equals(DeadLetter.FILTER_FAILED))
+                .isPresent();
+        return hasFailed && event.batch().columns().action(event.index()) == Action.DELETE ? delivered(event) : event;
     }
 
     /** Returns an undecided update with the large values that it lacked, or a delete if its row does not match with them. */

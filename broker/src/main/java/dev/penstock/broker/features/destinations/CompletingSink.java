@@ -272,7 +272,7 @@ final class CompletingSink implements Sink {
     private static NotCompleted unreadable(String cause) {
         return new NotCompleted(Outcome.needsRepair(
                 "the sink needs large values that the update lacks, and cannot read them from the source: " + cause
-                        + "; with REPLICA IDENTITY FULL later updates have them"));
+                        + "; after `penstock sources replica-identity` later updates have them"));
     }
 
     private SinkEvent rendered(SinkEvent event, GroupEvent content) throws NotCompleted {

@@ -109,16 +109,17 @@ public final class GroupRules {
     }
 
     private static Finding filter(Group group) {
-        if (group.unsent().largeValue().isPresent()) {
-            UnsentValue value = group.unsent().largeValue().get();
+        if (group.unsent().value().isPresent()) {
+            UnsentValue value = group.unsent().value().get();
             return new Finding(
                     AlertCode.FILTER_FAILING,
                     group.subject(),
                     "The filter of " + Words.called(group) + " reads the column " + value.column() + " of "
                             + value.table()
-                            + ", whose large values Postgres does not send when they are unchanged. Such updates become dead letters.",
-                    "Run `penstock sources replica-identity --table " + Words.tableArgument(value.table()) + " "
-                            + group.stream() + "`, so that later updates have these values.");
+                            + (value.isOld()
+                                    ? ", whose old values Postgres does not send. The deletes and updates that it cannot decide become dead letters."
+                                    : ", whose large values Postgres does not send when they are unchanged. Such updates become dead letters."),
+                    "Run " + value.cure(group.stream()) + ", so that later changes have these values.");
         }
         return new Finding(
                 AlertCode.FILTER_FAILING,

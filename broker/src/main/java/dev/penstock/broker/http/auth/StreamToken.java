@@ -11,6 +11,7 @@ import java.time.Instant;
  * @param transform what may be seen of each event
  * @param tableVersion the number of the stream's newest table version when the token was made, which tells what its names mean
  * @param followsTables false for a token of a release whose filters selected no partitions and no renamed tables
+ * @param acceptsMissingOldValues true if its filter takes an old value that Postgres has not sent for missing
  */
 public record StreamToken(
         String stream,
@@ -18,4 +19,5 @@ public record StreamToken(
         Transform transform,
         Instant expires,
         int tableVersion,
-        boolean followsTables) {}
+        boolean followsTables,
+        boolean acceptsMissingOldValues) {}

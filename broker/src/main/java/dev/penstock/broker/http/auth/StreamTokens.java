@@ -69,6 +69,9 @@ public final class StreamTokens {
             if (token.followsTables() && !token.filter().tables().isEmpty()) {
                 out.writeBooleanField("follows_tables", true);
             }
+            if (token.acceptsMissingOldValues()) {
+                out.writeBooleanField("missing_old_values", true);
+            }
             out.writeEndObject();
         });
         String encoded = ENCODER.encodeToString(content);
@@ -136,7 +139,8 @@ public final class StreamTokens {
                 content.has("transform") ? TransformJson.read(content.path("transform"), "transform") : Transform.NONE,
                 Instant.ofEpochMilli(content.get("expires").asLong()),
                 content.path("table_version").asInt(TableVersion.NONE),
-                content.path("follows_tables").asBoolean());
+                content.path("follows_tables").asBoolean(),
+                content.path("missing_old_values").asBoolean());
     }
 
     private static List<String> texts(JsonNode array) {

@@ -10,6 +10,7 @@ import dev.penstock.base.text.Ulid;
 import dev.penstock.broker.engine.events.EventReader.Page;
 import dev.penstock.broker.engine.events.EventSelector;
 import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.engine.planning.ReaderFilter;
 import dev.penstock.broker.features.streams.api.EventPages;
 import dev.penstock.broker.features.streams.api.StreamGrowth;
 import dev.penstock.broker.http.HttpCounters;
@@ -286,8 +287,8 @@ final class PulseStream implements Response.Feed, Response.Listener {
             return new Taken(List.of(), cursor.get().sent(List.of(), next, generation(planned)));
         }
         EventSelector selector = EventSelector.of(
-                planned.map(group -> group.config().filter()).orElse(EventFilter.ALL),
-                Objects.requireNonNull(filter).events(),
+                planned.map(group -> ReaderFilter.of(group.config())).orElse(ReaderFilter.of(EventFilter.ALL)),
+                ReaderFilter.of(Objects.requireNonNull(filter).events()),
                 false);
         Page page = ports.pages().read(subscription.stream(), next, selector, max, MAX_PIECE_BYTES);
         Optional<GroupState> group = group();

@@ -1,8 +1,8 @@
 package dev.penstock.broker.protocols.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.base.alerts.Words;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.CatalogTable.Presence;
 import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
@@ -81,8 +81,8 @@ final class RowCondition {
         if (action == Action.DELETE && presence == Presence.NOT_IN_DELETES) {
             throw HttpFailure.invalid(
                     "the filter for 'delete' needs " + column.shown() + ", but Postgres sends only the"
-                            + " key of a deleted row. Run this in Postgres: ALTER TABLE " + SqlText.table(table.name())
-                            + " REPLICA IDENTITY FULL; If it has partitions, use `penstock sources replica-identity`, which alters them too");
+                            + " key of a deleted row. Run `penstock sources replica-identity --table "
+                            + Words.tableArgument(table.name().text()) + "`, so that later deletes have all columns");
         }
         return column;
     }

@@ -44,8 +44,11 @@ final class ScriptedSinks implements SinkCatalog {
     }
 
     void add(String name, GroupConfig.Builder config, SinkLimits limits, Writing writing, Script script) {
-        groups.create(name, "main", new StartPosition.Earliest(), config.build())
-                .join();
+        add(name, config.build(), limits, writing, script);
+    }
+
+    void add(String name, GroupConfig config, SinkLimits limits, Writing writing, Script script) {
+        groups.create(name, "main", new StartPosition.Earliest(), config).join();
         specs.add(() -> new SinkSpec(
                 name,
                 groups.state(name).orElseThrow().planVersion(),

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.groups.inspect;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.ReaderFilter;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.storage.model.BatchHeader;
@@ -24,7 +25,7 @@ final class GroupVerdicts {
         static final Verdict SELECTED = new Verdict(Optional.empty(), Optional.empty());
     }
 
-    private record Key(EventFilter filter, GroupConfig.Mode mode, boolean followsTables) {}
+    private record Key(ReaderFilter filter, GroupConfig.Mode mode, boolean followsTables) {}
 
     private final GroupEvent event;
     private final CompiledFilters filters;
@@ -39,7 +40,8 @@ final class GroupVerdicts {
 
     /** Empty if an expression would have to be evaluated after the time is over. */
     Optional<Verdict> of(GroupState group) {
-        EventFilter filter = group.config().filter();
+        ReaderFilter ofReader = ReaderFilter.of(group.config());
+        EventFilter filter = ofReader.filter();
         GroupConfig.Mode mode = group.config().mode();
         boolean follows = group.followsTables();
         // These verdicts depend on the group's name, id or end.
@@ -50,7 +52,7 @@ final class GroupVerdicts {
             return Optional.of(own(group));
         }
         Verdict byIndex = known.computeIfAbsent(
-                new Key(new EventFilter(filter.tables(), filter.actions(), ""), mode, follows),
+                new Key(ReaderFilter.of(new EventFilter(filter.tables(), filter.actions(), "")), mode, follows),
                 key -> byIndex(group, key));
         if (byIndex.mismatch().isPresent() || filter.where().isEmpty()) {
             return Optional.of(byIndex);
@@ -59,8 +61,8 @@ final class GroupVerdicts {
             return time.isOver() ? Optional.empty() : Optional.of(own(group));
         }
         return time.isOver()
-                ? Optional.ofNullable(known.get(new Key(filter, mode, follows)))
-                : Optional.of(known.computeIfAbsent(new Key(filter, mode, follows), key -> own(group)));
+                ? Optional.ofNullable(known.get(new Key(ofReader, mode, follows)))
+                : Optional.of(known.computeIfAbsent(new Key(ofReader, mode, follows), key -> own(group)));
     }
 
     /** A filter that a newer version has made, and that this node cannot read, lets everything through. */
@@ -72,7 +74,7 @@ final class GroupVerdicts {
         GroupFilter filter;
         try {
             filter = GroupFilter.compile(new GroupConfig.Builder()
-                            .filter(key.filter())
+                            .filter(key.filter().filter())
                             .mode(key.mode())
                             .build())
                     .followingTables(key.followsTables());

@@ -94,7 +94,7 @@ final class OldValueWarnings {
                                 && !where.isAlwaysTrue(
                                         new EventShape(Optional.of(table), Action.DELETE, member -> false))
                                 && where.members(Selection.ideal(table, Action.DELETE)).stream()
-                                        .anyMatch(member -> member.part() == RowMember.Part.RECORD
+                                        .anyMatch(member -> member.part() != RowMember.Part.CHANGES
                                                 && withoutOldValue(table).contains(member.column())),
                         tables -> "the filter reads columns that the deletes of " + NameHints.listed(tables) + " lack"
                                 + ONLY_IDENTITY + ", so it can pass over deletes of rows that match",

@@ -203,8 +203,7 @@ final class Selection {
     }
 
     private boolean isSent(TableName table, Action action, RowMember member) {
-        boolean isOld = member.part() == RowMember.Part.CHANGES
-                || (member.part() == RowMember.Part.RECORD && action == Action.DELETE);
+        boolean isOld = member.part() == RowMember.Part.CHANGES || action == Action.DELETE;
         return !isOld || member.column().isEmpty() || hasOldValue(table, member.column());
     }
 

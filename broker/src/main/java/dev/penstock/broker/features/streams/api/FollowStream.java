@@ -12,6 +12,7 @@ import dev.penstock.broker.engine.events.EventSelector;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.ReaderTransforms;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.ReaderFilter;
 import dev.penstock.broker.features.sources.ImpliedActions;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Request;
@@ -154,7 +155,7 @@ public final class FollowStream {
     record Reader(
             String stream,
             EventFraming framing,
-            List<EventFilter> filters,
+            List<ReaderFilter> filters,
             boolean followsTables,
             ReaderTransforms transforms,
             StreamCursor cursor) {}
@@ -185,7 +186,7 @@ public final class FollowStream {
         Reader reader = new Reader(
                 stream,
                 framing,
-                filters(exchange, query.filter()),
+                filters(exchange, ReaderFilter.of(query.filter(), query.accepted())),
                 exchange.token().filter(StreamToken::followsTables).isPresent(),
                 query.transform().withToken(exchange),
                 StreamCursor.after(query.cursor(), Instant.now()));
@@ -274,12 +275,14 @@ public final class FollowStream {
     }
 
     /** What the client asks for and, if it has a token, what that lets it see. */
-    private static List<EventFilter> filters(Exchange exchange, EventFilter asked) {
-        return exchange.token().map(token -> List.of(asked, token.filter())).orElse(List.of(asked));
+    private static List<ReaderFilter> filters(Exchange exchange, ReaderFilter asked) {
+        return exchange.token()
+                .map(token -> List.of(asked, new ReaderFilter(token.filter(), token.acceptsMissingOldValues())))
+                .orElse(List.of(asked));
     }
 
     private static EventSelector selector(Reader reader) {
-        List<EventFilter> filters = reader.filters();
+        List<ReaderFilter> filters = reader.filters();
         try {
             EventSelector selector = filters.size() == 1
                     ? EventSelector.of(filters.get(0))

@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.streams.api;
 
 import dev.penstock.broker.engine.events.ReaderTransforms;
-import dev.penstock.storage.model.EventFilter;
+import dev.penstock.broker.engine.planning.ReaderFilter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,11 @@ final class SharedReads {
      * @param framing format of the events
      */
     record Position(
-            String stream, long offset, List<EventFilter> filters, ReaderTransforms transforms, EventFraming framing) {}
+            String stream,
+            long offset,
+            List<ReaderFilter> filters,
+            ReaderTransforms transforms,
+            EventFraming framing) {}
 
     /**
      * Events of a stream as they are sent.

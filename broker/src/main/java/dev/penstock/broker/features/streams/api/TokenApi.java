@@ -9,7 +9,7 @@ import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.Streams;
-import dev.penstock.broker.engine.events.EventSelector;
+import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.features.sources.ImpliedActions;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.auth.ApiKey;
@@ -96,8 +96,16 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
                 .thenCompose(ownVersion -> warnings.ofToken(stream, filter, transform, request.accept())
                         .thenApply(found -> {
                             int version = namesColumns ? Math.max(ownVersion, found.tableVersion()) : TableVersion.NONE;
-                            String text =
-                                    issue(maker, new StreamToken(stream, filter, transform, expires, version, true));
+                            String text = issue(
+                                    maker,
+                                    new StreamToken(
+                                            stream,
+                                            filter,
+                                            transform,
+                                            expires,
+                                            version,
+                                            true,
+                                            request.accept().contains(Risk.MISSING_OLD_VALUES)));
                             return Reply.of(201, new IssuedToken(text, expires, found.warnings()))
                                     .with("Cache-Control", "no-store");
                         }));
@@ -116,7 +124,7 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
 
     private static EventFilter checked(EventFilter filter) {
         try {
-            EventSelector.of(EventFilter.ALL, filter, true);
+            GroupFilter.compile(filter);
         } catch (IllegalArgumentException wrong) {
             throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
         }

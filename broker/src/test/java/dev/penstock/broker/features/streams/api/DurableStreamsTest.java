@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.events.ReaderTransforms;
+import dev.penstock.broker.engine.planning.ReaderFilter;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.Response;
@@ -144,7 +145,7 @@ class DurableStreamsTest extends OnTestNode {
                 node.readers,
                 node.contact,
                 Duration.ofHours(1));
-        List<EventFilter> none = List.of(new EventFilter(List.of(), List.of(), "record.id > 3"));
+        List<ReaderFilter> none = List.of(ReaderFilter.of(new EventFilter(List.of(), List.of(), "record.id > 3")));
         Response.Feed feed = follow
         .new Following(
                 new FollowStream.Reader(

@@ -7,6 +7,7 @@ import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.events.ReaderTransforms;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.ReaderFilter;
 import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
@@ -309,7 +310,12 @@ class FollowStreamTest extends OnTestNode {
 
     private static FollowStream.Reader reader(EventFilter filter) {
         return new FollowStream.Reader(
-                "main", EventFraming.SSE, List.of(filter), false, ReaderTransforms.NONE, new StreamCursor(0));
+                "main",
+                EventFraming.SSE,
+                List.of(ReaderFilter.of(filter)),
+                false,
+                ReaderTransforms.NONE,
+                new StreamCursor(0));
     }
 
     /** The cursor depends on the time. */

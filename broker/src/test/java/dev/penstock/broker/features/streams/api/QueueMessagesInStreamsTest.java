@@ -56,7 +56,8 @@ class QueueMessagesInStreamsTest extends OnTestNode {
         return "&token="
                 + tokens.issue(
                         reader,
-                        new StreamToken("main", EventFilter.ALL, Transform.NONE, expires, TableVersion.NONE, true));
+                        new StreamToken(
+                                "main", EventFilter.ALL, Transform.NONE, expires, TableVersion.NONE, true, false));
     }
 
     private RawClient.RawResponse asBrowser(String query) throws IOException {

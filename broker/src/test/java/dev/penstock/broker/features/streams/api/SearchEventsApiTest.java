@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.EventSelector;
 import dev.penstock.broker.engine.events.RowChanges;
+import dev.penstock.broker.engine.planning.ReaderFilter;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
@@ -110,7 +111,8 @@ class SearchEventsApiTest extends OnTestNode {
             orders.insert(id, id % 4 == 0 ? "paid" : "new", "x".repeat(600_000));
             changes.commit();
         }
-        EventSelector paid = EventSelector.of(new EventFilter(List.of(), List.of(), "record.status == 'paid'"));
+        EventSelector paid =
+                EventSelector.of(ReaderFilter.of(new EventFilter(List.of(), List.of(), "record.status == 'paid'")));
         EventSearch.Wanted wanted = new EventSearch.Wanted(paid, 100, (event, stored) -> event.json());
         List<EventSearch.Page> pages = new ArrayList<>();
 
