@@ -27,6 +27,8 @@ public final class Moments {
 
     private final String text;
     private int at;
+    private boolean hasZone;
+    private int offsetSeconds;
 
     private Moments(String text) {
         this.text = text;
@@ -48,6 +50,21 @@ public final class Moments {
         } catch (DateTimeException noSuchDay) {
             return null;
         }
+    }
+
+    /** Returns whether the text is a finite date or time that names no zone. */
+    static boolean isLocal(String text) {
+        if (parse(text) == null || text.endsWith("infinity")) {
+            return false;
+        }
+        Moments moments = new Moments(text);
+        return moments.read() != null && !moments.hasZone;
+    }
+
+    /** Returns whether the text, which must be a date or a time, has another offset than that of UTC. */
+    static boolean hasOffset(String text) {
+        Moments moments = new Moments(text);
+        return !text.endsWith("infinity") && moments.read() != null && moments.offsetSeconds != 0;
     }
 
     /**
@@ -97,7 +114,7 @@ public final class Moments {
             return null;
         }
         int[] time = {0, 0, 0, 0};
-        int offsetSeconds = 0;
+
         if (nextTimeMark()) {
             Integer zone = time(time) ? zone() : null;
             if (zone == null) {
@@ -155,6 +172,7 @@ public final class Moments {
 
     /** Seconds east of UTC; null if it is no zone. */
     private @Nullable Integer zone() {
+        hasZone = at < text.length() && text.charAt(at) != ' ';
         if (next('Z') || next('z')) {
             return 0;
         }

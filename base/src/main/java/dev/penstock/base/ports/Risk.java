@@ -22,7 +22,7 @@ public enum Risk {
     UNORDERED_DESTINATION,
     /** Triggers or policies of the destination change what a copy gets. */
     DESTINATION_RULES,
-    /** A timer may read local times as UTC. */
+    /** A timer or a filter may read local times as UTC. */
     TIME_ZONE,
     /** Its body or format makes a delete look like a new row. Without this word it is not refused, but gets only the actions of rows. */
     HIDDEN_ACTION,

@@ -42,6 +42,7 @@ final class RecipePage implements AutoCloseable {
                 "create table recipes.orders (id int primary key, status text, amount numeric(12,2), note text)",
                 "create table recipes.users (id int primary key, name text, email text, password_hash text)",
                 "grant usage on schema recipes to " + TestCluster.ROLE,
+                "alter table recipes.orders owner to " + TestCluster.ROLE,
                 "grant select on " + TABLES + " to " + TestCluster.ROLE,
                 "alter publication " + TestCluster.PUBLICATION + " add table " + TABLES);
     }

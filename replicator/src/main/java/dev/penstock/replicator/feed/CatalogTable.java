@@ -1,5 +1,6 @@
 package dev.penstock.replicator.feed;
 
+import dev.penstock.storage.model.Collation;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
@@ -35,16 +36,6 @@ public record CatalogTable(TableName name, Kind kind, boolean published, List<Co
         NOT_LISTED,
         /** It is generated, and the publication does not send it. */
         GENERATED
-    }
-
-    /** How Postgres compares text. */
-    public enum Collation {
-        /** By code point, and only the letters of ASCII have a case. */
-        C,
-        CODE_POINTS,
-        /** In the order of a language. Only identical texts are equal. */
-        LANGUAGE,
-        NONDETERMINISTIC
     }
 
     /**

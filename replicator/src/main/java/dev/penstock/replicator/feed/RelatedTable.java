@@ -26,9 +26,15 @@ public record RelatedTable(
      * @param readable whether the source's role may select it
      * @param nondeterministic whether it has such a collation
      * @param hasSpellings whether it ignores case, or has {@link KeySpelling#SEVERAL} spellings of a value for another reason
+     * @param hasZone whether it is a timestamptz
      */
     public record Column(
-            String name, boolean nullable, boolean readable, boolean nondeterministic, boolean hasSpellings) {}
+            String name,
+            boolean nullable,
+            boolean readable,
+            boolean nondeterministic,
+            boolean hasSpellings,
+            boolean hasZone) {}
 
     /** A valid index without a condition. An expression among its columns has an empty name. */
     public record Index(List<String> columns, boolean unique) {}

@@ -25,7 +25,9 @@ public record PublicationFacts(
         Map<String, Unpublished> unpublished,
         List<String> listed,
         Map<String, List<String>> laterColumns,
-        List<Unlogged> unlogged) {
+        List<Unlogged> unlogged,
+        DatabaseLocale locale) {
+
     public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
 
     public PublicationFacts {
@@ -43,11 +45,11 @@ public record PublicationFacts(
             List<String> leftOut,
             Map<String, Table> tables,
             Map<String, Unpublished> unpublished) {
-        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of(), List.of());
+        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of(), List.of(), DatabaseLocale.PLAIN);
     }
 
     public PublicationFacts withUnlogged(List<Unlogged> found) {
-        return new PublicationFacts(name, allTables, leftOut, tables, unpublished, listed, laterColumns, found);
+        return new PublicationFacts(name, allTables, leftOut, tables, unpublished, listed, laterColumns, found, locale);
     }
 
     /** True if a column list or a row filter keeps values out. */

@@ -6,6 +6,7 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.setup.CatalogTables;
+import dev.penstock.storage.model.Collation;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableName;
@@ -65,7 +66,7 @@ public final class SourceTables {
                         false,
                         List.of(),
                         CatalogTable.Presence.NOT_IN_DELETES,
-                        CatalogTable.Collation.C,
+                        Collation.C,
                         0));
         Stream<CatalogTable.Column> due = root.timer().stream()
                 .map(timer -> new CatalogTable.Column(
@@ -74,7 +75,7 @@ public final class SourceTables {
                         false,
                         List.of(),
                         CatalogTable.Presence.NOT_IN_DELETES,
-                        CatalogTable.Collation.C,
+                        Collation.C,
                         0));
         return Stream.of(own, due, joined).flatMap(columns -> columns).toList();
     }

@@ -2,8 +2,8 @@ package dev.penstock.broker.protocols.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.replicator.feed.CatalogTable.Collation;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.Collation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

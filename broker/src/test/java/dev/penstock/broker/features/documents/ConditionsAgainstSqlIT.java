@@ -16,19 +16,23 @@ import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.testkit.Seed;
 import dev.penstock.testkit.TestPostgres;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares the rows that random conditions select for a timer and for a join with those of the same text in Postgres. */
+/** Compares the rows that conditions select for a timer, for a join and in a filter with those of the same condition in Postgres. */
 @Tag("slow")
 class ConditionsAgainstSqlIT {
     private static final int TABLES = Integer.getInteger("tables", 2);
@@ -101,19 +105,7 @@ class ConditionsAgainstSqlIT {
                     create domain word as citext; create domain mail as word; create type mood as enum ('OPEN', 'PAID', 'DONE');
                     alter database postgres set search_path = public, "My Types";
                     create table whole (id int primary key); insert into whole values (1); create publication penstock for all tables""");
-            SourceConfig source = new SourceConfig(
-                    "main",
-                    "jdbc:postgresql://localhost:" + postgres.port() + "/postgres",
-                    TestPostgres.READER,
-                    () -> TestPostgres.PASSWORD,
-                    "penstock",
-                    "penstock",
-                    List.of(),
-                    "c1u5ter",
-                    "n1",
-                    new SourceConfig.Limits(1 << 20, 512 << 10, 20_000, 10, 8 << 20, 15_000, true),
-                    false,
-                    SettingValues.NONE);
+            SourceConfig source = source(postgres);
             for (int i = 0; i < TABLES; i++) {
                 List<Column> columns = createTable(postgres);
                 try (RelatedTables catalog = new RelatedTables(source)) {
@@ -123,6 +115,58 @@ class ConditionsAgainstSqlIT {
                     }
                 }
             }
+        }
+    }
+
+    private static SourceConfig source(TestPostgres postgres) {
+        return new SourceConfig(
+                "main",
+                "jdbc:postgresql://localhost:" + postgres.port() + "/postgres",
+                TestPostgres.READER,
+                () -> TestPostgres.PASSWORD,
+                "penstock",
+                "penstock",
+                List.of(),
+                "c1u5ter",
+                "n1",
+                new SourceConfig.Limits(1 << 20, 512 << 10, 20_000, 10, 8 << 20, 15_000, true),
+                false,
+                SettingValues.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTC, false", "Europe/Berlin, true"})
+    void shouldRefuseAFilterOrSelectWhatPostgresSelects(String zone, boolean hasLanguage) throws Exception {
+        try (TestPostgres postgres = TestPostgres.started().createReader();
+                Connection sql = postgres.connect()) {
+            TypedRows rows = new TypedRows(postgres, source(postgres), zone, hasLanguage);
+            Queries.script(sql, "set timezone = '" + zone + "'");
+            List<String> wrong = new ArrayList<>();
+            int compared = 0;
+            for (TypedRows.Test test : TypedRows.tests()) {
+                Optional<List<String>> expected =
+                        rows.refusal(test.filter()).isEmpty() ? selected(sql, test.sql()) : Optional.empty();
+                compared += expected.isPresent() ? 1 : 0;
+                expected.filter(ids -> !ids.equals(rows.selected(test.filter())))
+                        .ifPresent(_ -> wrong.add(test.filter()));
+            }
+
+            assertThat(wrong).isEmpty();
+            assertThat(compared).isGreaterThan(1_000);
+            assertThat(TypedRows.ORDINARY)
+                    .allSatisfy(filter ->
+                            assertThat(rows.refusal(filter)).as(filter).isEmpty());
+            assertThat(rows.refusal("record.timestamptz >= '2020-07-01'").orElse(""))
+                    .matches(zone.equals("UTC") ? "" : "time_zone .*; write '2020-07-01T00:00\\+02:00'");
+        }
+    }
+
+    /** Is empty if Postgres has no such comparison. */
+    private static Optional<List<String>> selected(Connection sql, String where) {
+        try {
+            return Optional.of(Queries.script(sql, "select id from t where " + where + " order by id"));
+        } catch (SQLException refused) {
+            return Optional.empty();
         }
     }
 

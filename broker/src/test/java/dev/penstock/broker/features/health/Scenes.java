@@ -27,6 +27,7 @@ import dev.penstock.base.status.Statuses;
 import dev.penstock.base.status.Worker;
 import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.storage.model.BackfillWait;
+import dev.penstock.storage.model.DatabaseLocale;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.LargeValues;
@@ -119,7 +120,8 @@ public final class Scenes {
                                 Map.of(),
                                 List.of(),
                                 Map.of("public.users", List.of("opted_out")),
-                                List.of()))));
+                                List.of(),
+                                DatabaseLocale.PLAIN))));
             case TABLES_UNLOGGED, PARTITIONS_UNLOGGED ->
                 well.state(StateSurvey.EMPTY.withPublications(Map.of(
                         "shop",

@@ -1,7 +1,6 @@
 package dev.penstock.replicator.postgres.inspection;
 
 import dev.penstock.replicator.feed.CatalogTable;
-import dev.penstock.replicator.feed.CatalogTable.Collation;
 import dev.penstock.replicator.feed.CatalogTable.Column;
 import dev.penstock.replicator.feed.CatalogTable.Kind;
 import dev.penstock.replicator.feed.CatalogTable.Presence;
@@ -13,6 +12,8 @@ import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.replicator.postgres.publication.Locales;
+import dev.penstock.storage.model.Collation;
 import dev.penstock.storage.model.ColumnType;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -34,27 +35,12 @@ public final class CatalogTableFinder {
               and c.relpersistence <> 't' and n.nspname not in ('pg_catalog', 'information_schema')
             """;
 
-    /** The provider of a database's collation has a column only from Postgres 15 on. */
-    private static final String COLUMNS = """
-            select a.attnum,
-              case when not coalesce(o.collisdeterministic, true) then 'NONDETERMINISTIC'
-                when rule.provider = 'b' then 'CODE_POINTS'
-                when rule.provider <> 'c' then 'LANGUAGE'
-                when rule.ctype in ('C', 'POSIX') and rule.ordering in ('C', 'POSIX') then 'C'
-                when rule.ordering ~* '^(C|POSIX|C[.]utf-?8)$' then 'CODE_POINTS'
-                else 'LANGUAGE' end,
-              pg_catalog.scale(cast(cast(0 as money) as numeric))
+    private static final String COLUMNS = "select a.attnum, " + Locales.COLLATION + """
+            , pg_catalog.scale(cast(cast(0 as money) as numeric))
             from pg_catalog.pg_class c
             join pg_catalog.pg_attribute a on a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped
-            join pg_catalog.pg_database d on d.datname = pg_catalog.current_database()
-            left join pg_catalog.pg_collation o on o.oid = a.attcollation and o.collprovider <> 'd'
-            cross join lateral (select
-              coalesce(cast(o.collprovider as text), pg_catalog.to_jsonb(d) ->> 'datlocprovider', 'c') as provider,
-              coalesce(cast(o.collcollate as text), cast(d.datcollate as text)) as ordering,
-              coalesce(cast(o.collctype as text), cast(d.datctype as text)) as ctype) rule
-            where c.oid = cast(? as oid) and a.attnum <= ?
-            order by a.attnum
-            """;
+            """ + Locales.JOINS
+            + "where c.oid = cast(? as oid) and a.attnum <= ? order by a.attnum";
 
     private CatalogTableFinder() {}
 

@@ -16,6 +16,7 @@ import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.replicator.postgres.publication.Locales;
 import dev.penstock.replicator.postgres.publication.PublishedTables;
 import dev.penstock.replicator.postgres.publication.TableFinder;
 import dev.penstock.replicator.postgres.publication.UnloggedTables;
@@ -105,25 +106,9 @@ public final class RelatedTableFinder implements AutoCloseable {
         }
     }
 
-    /**
-     * Our own session cannot tell the database's zone, because the driver sets one when it connects. If the role may not read the server's
-     * files, the zone of the log stands in, to which initdb gives the same value.
-     */
     public String timeZone() throws SourceFault {
         try {
-            boolean readsFiles = Queries.list(
-                            admin,
-                            "select has_table_privilege('pg_file_settings', 'select') and has_function_privilege('pg_show_all_file_settings()', 'execute')",
-                            row -> row.getBoolean(1))
-                    .get(0);
-            String ofFile =
-                    "(select setting from pg_file_settings where lower(name) = 'timezone' and applied order by seqno desc limit 1)";
-            return Queries.script(admin, """
-                    select coalesce((select substr(entry, 10) from pg_db_role_setting, unnest(setconfig) entry
-                        where setrole = 0 and setdatabase in (0, (select oid from pg_database where datname = current_database()))
-                        and starts_with(lower(entry), 'timezone=') order by setdatabase desc limit 1), %s, current_setting('log_timezone'))
-                    """.formatted(readsFiles ? ofFile : "null"))
-                    .get(0);
+            return Locales.timeZone(admin);
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up the time zone");
         }
@@ -155,7 +140,8 @@ public final class RelatedTableFinder implements AutoCloseable {
                                 view.typeOf(one.column())
                                         .filter(type -> KeySpelling.ignoresCase(type)
                                                 || KeySpelling.of(type, one.nondeterministic()) == KeySpelling.SEVERAL)
-                                        .isPresent()))
+                                        .isPresent(),
+                                view.typeOrText(one).name().equals("timestamptz")))
                         .toList(),
                 table.keyColumns(),
                 indexes.getOrDefault(table.oid(), List.of()),

@@ -176,7 +176,8 @@ public final class PgPublication {
                         ? ColumnList.later(admin, settings.publication())
                         : Map.of(),
                 UnloggedTables.read(
-                        admin, found, patterns.stream().map(TablePattern::text).toList()));
+                        admin, found, patterns.stream().map(TablePattern::text).toList()),
+                Locales.read(admin, tables.keySet()));
     }
 
     private Map<String, String> children() throws SQLException {

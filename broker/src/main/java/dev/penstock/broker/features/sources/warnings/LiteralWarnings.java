@@ -1,8 +1,10 @@
 package dev.penstock.broker.features.sources.warnings;
 
-import dev.penstock.base.ports.Risk;
-import dev.penstock.expressions.ComparedLiteral;
+import dev.penstock.expressions.ComparedColumn;
+import dev.penstock.expressions.Misfits;
+import dev.penstock.expressions.RowMember;
 import dev.penstock.expressions.Where;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Warnings about literals that an expression compares with columns of another type. Immutable. */
+/** Warnings about comparisons that a filter would not decide as Postgres does. Immutable. */
 final class LiteralWarnings {
 
     private final Selection selection;
@@ -23,37 +25,55 @@ final class LiteralWarnings {
     }
 
     Stream<Warning> all() {
-        Map<ComparedLiteral, List<TableName>> comparedIn = new LinkedHashMap<>();
+        Map<ComparedColumn, List<TableName>> comparedIn = new LinkedHashMap<>();
         for (TableName table : selection.tables) {
             Selection.TABLE_ACTIONS.stream()
                     .filter(action -> selection.aimsAt(table, action))
-                    .flatMap(action -> ComparedLiteral.in(where, Selection.ideal(table, action)).stream())
-                    .filter(literal -> selection.has(table, literal.member()))
+                    .flatMap(action -> ComparedColumn.in(where, Selection.ideal(table, action)).stream())
+                    .filter(compared -> selection.has(table, compared.member()))
                     .distinct()
-                    .forEach(literal -> comparedIn
-                            .computeIfAbsent(literal, first -> new ArrayList<>())
+                    .forEach(compared -> comparedIn
+                            .computeIfAbsent(compared, first -> new ArrayList<>())
                             .add(table));
         }
         return comparedIn.entrySet().stream().flatMap(one -> of(one.getKey(), one.getValue()).stream());
     }
 
     /** Tables that the filter does not name may have a column of that name with another type. */
-    private Optional<Warning> of(ComparedLiteral literal, List<TableName> tables) {
+    private Optional<Warning> of(ComparedColumn compared, List<TableName> tables) {
         List<TableName> failing = tables.stream()
-                .filter(table -> misfit(literal, table).isPresent())
+                .filter(table -> misfit(compared, table).isPresent())
                 .toList();
         return selection.worthAWarning(failing, tables.size()).stream()
                 .findFirst()
-                .flatMap(table -> misfit(literal, table))
-                .map(cause -> Warning.of(Risk.MISSED_EVENTS, cause));
+                .flatMap(table -> misfit(compared, table));
     }
 
-    private Optional<String> misfit(ComparedLiteral literal, TableName table) {
-        String column = selection.filter.columnIn(table, literal.member().column());
-        return Optional.ofNullable(selection.published.facts().tables().get(table.text()))
-                .map(facts -> facts.types().get(column))
-                .flatMap(type -> literal.misfit(type)
-                        .map(why -> literal.member().text() + " has the type " + type.declared() + " in " + table.text()
-                                + ", " + why));
+    private Optional<Warning> misfit(ComparedColumn compared, TableName table) {
+        RowMember member = compared.member();
+        return column(table, member)
+                .flatMap(column -> Misfits.of(
+                                compared,
+                                other -> column(table, other),
+                                selection.published.facts().locale())
+                        .map(misfit -> Warning.of(
+                                misfit.risk(),
+                                member.text() + " has the type " + column.type().declared() + " in " + table.text()
+                                        + ", " + misfit.text())));
+    }
+
+    /** Documents and the firings of a timer have the columns of their root. */
+    private Optional<Misfits.Column> column(TableName table, RowMember member) {
+        String name = selection.filter.columnIn(table, member.column());
+        String stored = selection.published.documents().stream()
+                .filter(derived -> derived.table().equals(table))
+                .map(derived -> derived.root().table())
+                .findFirst()
+                .orElse(table)
+                .text();
+        PublicationFacts facts = selection.published.facts();
+        return Optional.ofNullable(facts.tables().get(stored))
+                .map(found -> found.types().get(name))
+                .map(type -> new Misfits.Column(type, facts.locale().collation(stored, name)));
     }
 }

@@ -9,7 +9,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
+import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -93,6 +96,59 @@ class RefusedReadersIT {
         send(201, "POST", "/v1/groups", "{'name':'sales'," + filter + "}");
         cluster.postgres().execute("insert into sales values (1, 7, 'new')", "delete from sales");
         assertThat(actions("sales", 2)).containsExactly("insert", "delete");
+    }
+
+    @Test
+    void shouldNotDecideOnTheDeletesOfATableThatIsYoungerThanItsReaders() throws Exception {
+        String filter =
+                "'filter':{'tables':['public.younger'],'where':'record.owner == null or record.owner == `Bob`'}";
+        send(201, "POST", "/v1/groups", "{'name':'younger'," + filter + "}");
+        String strict = send(201, "POST", "/v1/streams/main/tokens", "{" + filter + "}")
+                .path("token")
+                .asText();
+        String accepting = send(
+                        201, "POST", "/v1/streams/main/tokens", "{'accept':['missing_old_values']," + filter + "}")
+                .path("token")
+                .asText();
+
+        cluster.postgres()
+                .execute(
+                        "create extension if not exists citext",
+                        "create table younger (id int primary key, owner citext)",
+                        "alter publication penstock add table younger",
+                        "insert into younger values (1, 'bob')",
+                        "delete from younger",
+                        "insert into younger values (2, 'BOB')");
+
+        assertThat(actions("younger", 2)).containsExactly("insert", "insert");
+        await().atMost(TestCluster.TIMEOUT)
+                .untilAsserted(() -> assertThat(cluster.get(follower, "/v1/alerts"))
+                        .contains(
+                                "reads the column owner of public.younger, whose old values",
+                                "sources replica-identity --table public.younger"));
+        String stream = "/v1/streams/main?offset=-1&tables=public.younger&";
+        String where = "where=" + URLEncoder.encode("record.owner == null", StandardCharsets.UTF_8);
+        assertThat(streamed(stream + "token=" + strict)).containsExactly("insert", "insert");
+        assertThat(streamed(stream + "token=" + accepting)).containsExactly("insert", "delete", "insert");
+        assertThat(streamed(stream + "token=" + accepting + "&" + where)).containsExactly("error");
+        assertThat(streamed(stream + "accept=missing_old_values&" + where)).containsExactly("delete");
+        assertThat(send(400, "GET", stream + where, "").at("/risks/0/risk").asText())
+                .isEqualTo("missing_old_values");
+    }
+
+    private static List<String> streamed(String path) throws Exception {
+        HttpResponse<String> response = path.contains("token=")
+                ? HttpClient.newHttpClient()
+                        .send(
+                                HttpRequest.newBuilder(URI.create(cluster.urls().get(follower) + path))
+                                        .build(),
+                                HttpResponse.BodyHandlers.ofString())
+                : cluster.send(follower, "GET", path, "");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return JSON.readTree(response.body())
+                .valueStream()
+                .map(event -> event.path("action").asText())
+                .toList();
     }
 
     @Test
@@ -216,6 +272,7 @@ class RefusedReadersIT {
             record.u == `42`                | expected a uuid
             record.span > `2 days`          | ordered as text
             record.tags == `new`            | no single value
+            record.span == `24:00:00`       | write string(record.span)
             """)
     void shouldRefuseALiteralThatIsNoValueOfItsColumn(String where, String cause) throws Exception {
         JsonNode refusal = send(400, "POST", "/v1/groups", typed("misfit", where));
