@@ -5,6 +5,7 @@ import dev.penstock.storage.model.TableName;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +25,12 @@ public final class SqlCondition {
     /** A condition has only one row, so a bare name is a column. Group 1 has such a name, and the rest skips strings. */
     private static final Pattern WORD = Pattern.compile(
             "(?i)'(?:[^'\\\\]|\\\\.)*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|(?<![\\w.])(?!(?:and|or|not|is|null|in|like|between|true|false)\\b)([a-z_]\\w*+)(?!\\s*[.(\\[])");
+
+    private static final String TEXT = "E(?:'[^']*+')++";
+
+    /** A stored test has its column on the left. The last alternative skips other texts. */
+    private static final Pattern WITH_TEXTS =
+            Pattern.compile("((?:\"[^\"]*+\")++)(?: (?:[<>!=]++ |in \\()((?:" + TEXT + "|, )++))?|" + TEXT);
 
     private SqlCondition() {}
 
@@ -58,6 +65,25 @@ public final class SqlCondition {
             }
         });
         return warnings;
+    }
+
+    /** Returns each column of a stored condition with each text that it is compared with. The texts keep their escapes. */
+    public static List<Map.Entry<String, String>> comparedTexts(DocumentTree.Condition stored) {
+        return WITH_TEXTS
+                .matcher(stored.sql())
+                .results()
+                .filter(test -> test.group(2) != null)
+                .flatMap(test -> Pattern.compile(TEXT)
+                        .matcher(test.group(2))
+                        .results()
+                        .map(text -> Map.entry(
+                                inner(test.group(1)).replace("\"\"", "\""),
+                                inner(text.group().substring(1)))))
+                .toList();
+    }
+
+    private static String inner(String quoted) {
+        return quoted.substring(1, quoted.length() - 1);
     }
 
     /** Returns whether the condition can have been stored for this text. */

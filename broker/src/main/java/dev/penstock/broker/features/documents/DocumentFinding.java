@@ -25,6 +25,7 @@ public record DocumentFinding(
         REPLICA_IDENTITY,
         QUERY,
         TIME_ZONE,
+        LOCAL_TIME,
         KEY_SPELLING
     }
 

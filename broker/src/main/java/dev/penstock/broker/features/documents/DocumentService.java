@@ -304,6 +304,7 @@ public final class DocumentService implements AutoCloseable {
         Optional<DocumentTree> before =
                 find(wanted.name()).map(one -> today(one).root());
         ZoneCheck.requireKnownZone(wanted.request(), trial, before);
+        ZoneCheck.requireOffsets(trial, before);
         SpellingCheck.requireAccepted(wanted.request(), trial, before);
         return trial;
     }

@@ -75,10 +75,18 @@ public record Trial(
                         "the database has a table " + definition.table().text() + ", whose readers would get the "
                                 + tree.noun() + " too, so these need another name"));
             }
-            return checked.fails() ? checked : checked.withRows(source, definition, catalog, key, horizon);
+            return checked.fails()
+                    ? checked
+                    : checked.withLocalTimes(catalog).withRows(source, definition, catalog, key, horizon);
         } catch (NotAccepted | SourceFault unreachable) {
             throw new Refused(ErrorCode.SOURCE_UNAVAILABLE, unreachable.failure());
         }
+    }
+
+    private Trial withLocalTimes(RelatedTables catalog) {
+        return ZoneCheck.ofConditions(tree, catalog::find, catalog::timeZone)
+                .map(this::with)
+                .orElse(this);
     }
 
     /** The builder's own query finds what the catalog does not tell, such as two columns that cannot be compared. */
@@ -101,8 +109,8 @@ public record Trial(
     private Trial withPending(DocumentPages.Pending rows, RelatedTables catalog) {
         Trial read = new Trial(tree, tables, findings, document, Optional.of(rows));
         // A stored timer has had this advice, and its zone may be right.
-        if (rows.overdue().isPresent() && rows.timeType().equals("timestamp")) {
-            read = ZoneCheck.of(tree.timer().orElseThrow().settings(), catalog.timeZone(), rows.now())
+        if (rows.overdue().isPresent() && !rows.timeType().equals("timestamptz")) {
+            read = ZoneCheck.of(tree.timer().orElseThrow().settings(), rows.timeType(), catalog.timeZone(), rows.now())
                     .map(read::with)
                     .orElse(read);
         }

@@ -222,6 +222,18 @@ class TimersIT {
         assertThat(run("timers add visit --table visits --due at --accept time_zone")
                         .err())
                 .containsIgnoringWhitespaces("the database's time zone is Europe/Berlin");
+        cluster.postgres().execute("alter table visits add day date, add seen timestamptz");
+        assertThat(run("timers add daily --table visits --due day").err())
+                .containsIgnoringWhitespaces("day is a date that the timer reads in UTC", "--accept time_zone");
+        String recent =
+                "{\"name\":\"recent\",\"table\":\"visits\",\"due\":\"seen\",\"where\":\"day > '2027-01-01' and seen in ('2027-01-01 00:00+01', '%s')\"}";
+        assertThat(cluster.send(0, "POST", "/v1/timers", recent.formatted("2027-01-02"))
+                        .body())
+                .contains("SOURCE_CONFLICT", "compares seen, a timestamptz, with a time that has no zone");
+        assertThat(cluster.send(0, "POST", "/v1/timers", recent.formatted("2027-01-02 00:00+00"))
+                        .statusCode())
+                .isEqualTo(201);
+        cluster.send(0, "DELETE", "/v1/timers/recent", "");
         Timers.Rule inUtc = Timers.Rule.of("visits", "at", "").accepting("time_zone");
         assertThat(cluster.client().timers().add("utc-visit", null, inUtc).timeZone())
                 .isEqualTo("UTC");
