@@ -52,6 +52,12 @@ export interface Metadata {
     changes_omitted?: string[];
     /** The values that are not in `record` or `changes` because the event would exceed 16 MiB, with their sizes in bytes. */
     omitted?: {record: Record<string, number>; changes: Record<string, number>};
+    /** The columns of `unchanged` whose values the source could not read. */
+    unread?: string[];
+    /** The later change of the row because of which the event lacks these values. */
+    superseded_by?: {action: 'update' | 'delete' | 'truncate'; commit_lsn: string};
+    /** What Postgres has sent of the old row, if its partition has another replica identity than the table. */
+    old_row?: 'full' | 'key';
     /** What the application wrote as the context of the transaction, such as who made the change. */
     context?: Row;
     /** Why the application's context was refused. */
@@ -69,7 +75,7 @@ export type ChangeEvent<R = Row, A extends AnyAction = Action> = {
         record: Records<R>[X];
         /** Old values of changed columns, as far as Postgres sends them. */
         changes: Partial<R>;
-        /** Columns with a large value that did not change. In `record` it can be newer than the event, or missing. */
+        /** Columns with a large value that did not change. `record` has the exact value, or lacks it. */
         unchanged: string[];
         metadata: Metadata;
     };

@@ -7,7 +7,9 @@ import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonScan;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.LaterChange;
 import dev.penstock.storage.json.MalformedJsonException;
+import dev.penstock.storage.json.OldRow;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.json.UnreadValues;
 import dev.penstock.storage.model.EventBatch;
@@ -213,17 +215,19 @@ final class BodyRewriter {
         return names.size() == 0 ? NO_NAMES : names.u8(']').take();
     }
 
-    /** The fragment is left out if it has no name left, because it would show that a hidden value is special. */
+    /** The fragment is left out if it has nothing else left, because it would show that a hidden value is special. */
     private void unparsed(Omissions omitted) {
         int to = endOfFragment();
-        List<String> unread = UnreadValues.stored(new JsonSlice(in, at, to - at));
+        JsonSlice stored = new JsonSlice(in, at, to - at);
+        List<String> unread = UnreadValues.stored(stored);
+        byte[] oldRow = OldRow.stored(stored).map(OldRow::written).orElse(NO_NAMES);
         byte[] unparsed = names(to, true);
         byte[] old = NO_NAMES;
         if (Arrays.equals(OMITTED, 0, OMITTED.length, in, at, Math.min(to, at + OMITTED.length))) {
             at += OMITTED.length;
             old = names(to, false);
         }
-        if (at < to && omitted.isEmpty() && unread.isEmpty()) {
+        if (at < to && omitted.isEmpty() && unread.isEmpty() && oldRow.length == 0) {
             throw new MalformedJsonException();
         }
         Omissions shown = new Omissions(shown(omitted.record()), shown(omitted.changes()));
@@ -231,13 +235,18 @@ final class BodyRewriter {
                 .filter(column -> !rules.masks(column))
                 .flatMap(column -> rules.shownName(column).stream())
                 .toList());
-        if (unparsed.length > 0 || old.length > 0 || !shown.isEmpty() || shownUnread.length > 0) {
+        byte[] later = shownUnread.length == 0
+                ? NO_NAMES
+                : LaterChange.stored(stored).map(LaterChange::written).orElse(NO_NAMES);
+        if (unparsed.length > 0 || old.length > 0 || !shown.isEmpty() || shownUnread.length > 0 || oldRow.length > 0) {
             int start = out.i32(0).size();
             out.raw(unparsed.length > 0 ? unparsed : EMPTY_ARRAY)
                     .raw(old.length > 0 ? OMITTED : NO_NAMES)
                     .raw(old)
                     .raw(shown.written())
-                    .raw(shownUnread);
+                    .raw(shownUnread)
+                    .raw(later)
+                    .raw(oldRow);
             out.setI32(start - Integer.BYTES, out.size() - start);
         }
     }

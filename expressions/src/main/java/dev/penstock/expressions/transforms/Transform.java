@@ -70,7 +70,7 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
                         (hasBody() ? "body" : "format")
                                 + ": the source could not read the unchanged value of '"
                                 + column
-                                + "', because its row was gone or its table unreadable, and the message cannot say so;"
+                                + "', because a later change had replaced it or its table was unreadable, and the message cannot say so;"
                                 + " accept missing_large_values to get such messages without the value",
                         true);
             }

@@ -69,6 +69,9 @@ class ColumnRewriterTest {
             {'exclude':{'a.t':['x']}} | {};;;;[],'omitted':{'record':{'x':9},'changes':{}} | {};;;
             {'mask':{'a.t':['x']}}    | {'k':1};;;;[],'omitted':{'record':{'x':9},'changes':{}} | {'k':1,'x':'***'};;;
             {'rename':{'a.t':{'x':'y'}}} | {};;;;[],'changes_omitted':['x'],'omitted':{'record':{'x':9},'changes':{'x':8}} | {};;;;[],'changes_omitted':['y'],'omitted':{'record':{'y':9},'changes':{'y':8}}
+            {'exclude':{'a.t':['x']}} | {};;;;[],'unread':['x','y'],'superseded_by':{'action':'delete','commit_lsn':'0/10'},'old_row':'key' | {};;;;[],'unread':['y'],'superseded_by':{'action':'delete','commit_lsn':'0/10'},'old_row':'key'
+            {'mask':{'a.t':['x']}}    | {};;;;[],'unread':['x'],'superseded_by':{'action':'update','commit_lsn':'0/10'} | {};;;
+            {'exclude':{'a.t':['x']}} | {};;;;['x'],'old_row':'full'                  | {};;;;[],'old_row':'full'
             {'include':{'a.t':['k']}} | {'k':1,'new':2};{'new':1};['big'];{'k':1}     | {'k':1};{};;{'k':1}
             {'include':{'a.*':[]}}    | {'k':1,'x':2};;['y'];{'k':1}                  | {};;;
             {'mask':{'a.t':['x','y']}}| {'x':null,'k':1};{'x':[1]};['y'];{'k':1};['x']| {'x':'***','k':1};{'x':'***'};['y'];{'k':1}

@@ -5,6 +5,7 @@ import static dev.penstock.broker.engine.delivery.GrantRuns.leaseAt;
 import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
@@ -35,6 +36,9 @@ import org.slf4j.LoggerFactory;
 final class GrantResponder {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrantResponder.class);
+
+    private static final String WAITS =
+            "the update lacks a large value, and waits for a later change of its row that is not stored yet";
 
     private final CommandSubmitter submitter;
     private final MessageReader reader;
@@ -82,7 +86,7 @@ final class GrantResponder {
     /**
      * The receive that a grant is for.
      *
-     * @param again is asked if all messages became dead letters; true if the receive then waits for further messages
+     * @param again is asked if all messages are withheld; true if the receive then waits for further messages
      */
     record Reading(ReceiveRequest request, CompletableFuture<ReceiveResult> response, BooleanSupplier again) {}
 
@@ -159,7 +163,9 @@ final class GrantResponder {
                 grant.filter,
                 reading.request.followerIndex(),
                 reading.request.maxTransformedBytes(grant.group));
+        boolean isLeased = reading.request.visibilityMillis(grant.group) > 0;
         List<Command> rejections = rejections(grant, events);
+        rejections.addAll(ofSuperseded(grant, events, isLeased));
         if (rejections.isEmpty()) {
             deliver(grant, runs, events, reading.response);
             return;
@@ -173,15 +179,54 @@ final class GrantResponder {
         reading.response.whenComplete((result, failure) -> responseMemory.add(-bytes));
         submitter.submit(rejections).whenComplete((result, failure) -> {
             if (failure != null) {
-                fail(grant, reading, "the node could not store a dead letter; repeat the receive");
-            } else if (!events.stream().allMatch(GrantResponder::isWithheld) || !reading.again.getAsBoolean()) {
+                fail(grant, reading, "the node could not settle a message that it withholds; repeat the receive");
+            } else if (!events.stream().allMatch(event -> isWithheld(event, isLeased))
+                    || !reading.again.getAsBoolean()) {
                 onReader(grant, reading, () -> deliver(grant, runs, events, reading.response));
             }
         });
     }
 
-    private static boolean isWithheld(MessageReader.Read event) {
-        return event instanceof MessageReader.Failed || event instanceof MessageReader.Excluded;
+    /** A message that waits without a lease is ready again at once, so its receive must not ask again. */
+    private static boolean isWithheld(MessageReader.Read event, boolean isLeased) {
+        return switch (event) {
+            case MessageReader.Failed _, MessageReader.Excluded _, MessageReader.Superseded _ -> true;
+            case MessageReader.Waiting _, MessageReader.HeldBack _ -> isLeased;
+            case MessageReader.Evaluated _, MessageReader.Missing _, MessageReader.Surplus _ -> false;
+        };
+    }
+
+    /** A superseded update is acknowledged, because a discard counts as a failure. That needs a lease in an ordered group. */
+    private static List<Command> ofSuperseded(Grant grant, List<MessageReader.Read> events, boolean isLeased) {
+        int id = grant.group.id();
+        long generation = grant.group.generation();
+        List<LeaseRef> superseded = new ArrayList<>();
+        List<LeaseRef> waiting = new ArrayList<>();
+        List<LeaseRef> heldBack = new ArrayList<>();
+        for (int i = 0; i < events.size(); i++) {
+            MessageReader.Read event = events.get(i);
+            if (event instanceof MessageReader.Superseded) {
+                superseded.add(leaseAt(grant.granted, i));
+            } else if (event instanceof MessageReader.Waiting) {
+                waiting.add(leaseAt(grant.granted, i));
+            } else if (event instanceof MessageReader.HeldBack) {
+                heldBack.add(leaseAt(grant.granted, i));
+            }
+        }
+        List<Command> commands = new ArrayList<>();
+        if (!isLeased) {
+            superseded.forEach(lease -> commands.add(new Command.Discard(id, generation, lease.offset())));
+        } else if (!superseded.isEmpty()) {
+            commands.add(new Command.Ack(id, generation, superseded));
+        }
+        if (!waiting.isEmpty()) {
+            commands.add(new Command.RetryLater(
+                    new Command.Release(id, generation, waiting), LaterChanges.WAIT_MILLIS, WAITS));
+        }
+        if (!heldBack.isEmpty()) {
+            commands.add(new Command.Release(id, generation, heldBack));
+        }
+        return commands;
     }
 
     private List<Command> rejections(Grant grant, List<MessageReader.Read> events) {

@@ -4,6 +4,7 @@ import dev.penstock.base.alerts.UnsentValue;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.EventRenderer;
+import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.events.RecentEvents;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.ResponseForm;
@@ -28,9 +29,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +83,15 @@ final class MessageReader {
     /** A redriven dead letter that the corrected filter does not select. */
     record Excluded() implements Read {}
 
+    /** An update in whose place the group gets a later change. See {@link LaterChanges}. */
+    record Superseded() implements Read {}
+
+    /** An update that the group may pass over, once the log has the later change. */
+    record Waiting() implements Read {}
+
+    /** A message of an ordered group that must not overtake a {@link Waiting} one, which a new transform could let through. */
+    record HeldBack() implements Read {}
+
     /**
      * The events of the granted messages, which must all be stored unless they are {@link Missing}.
      *
@@ -97,6 +109,8 @@ final class MessageReader {
             long bytes = 0;
             SharedMetadata shared = null;
             BatchCache.Walk walk = batches.walk(view, group);
+            LaterChanges later = new LaterChanges(view, batches, group, filter);
+            Set<Long> waitingKeys = new HashSet<>();
             for (long offset : offsets) {
                 if (runs.form() != ResponseForm.PLAIN && !runs.continuesAt(events.size())) {
                     shared = new SharedMetadata(runs.form());
@@ -115,6 +129,7 @@ final class MessageReader {
                         ? new Missing()
                         : evaluated(
                                 renderer,
+                                later,
                                 event.get(),
                                 shared,
                                 MessageVerdicts.of(view, group, filter, event.get()),
@@ -127,6 +142,9 @@ final class MessageReader {
                                                 .filter(DeadLetter::replayed)
                                                 .isPresent());
                 read = unlessGivenUp(view, group, read, deliveries - 1);
+                if (read instanceof Waiting || (!waitingKeys.isEmpty() && read instanceof Evaluated)) {
+                    read = inOrder(read, orders.apply(event.orElseThrow()), waitingKeys);
+                }
                 long more = read instanceof Evaluated message ? message.event().body().length : 0;
                 if (bytes > 0 && bytes + more > maxBytes) {
                     events.addAll(Collections.nCopies(offsets.length - events.size(), new Surplus()));
@@ -137,6 +155,16 @@ final class MessageReader {
             }
             return events;
         }
+    }
+
+    /** Holds back a message that follows a waiting one of its key, and notes the keys of both. In an unordered group no message has keys. */
+    private static Read inOrder(Read read, KeyOrder order, Set<Long> waitingKeys) {
+        List<Long> keys = Arrays.stream(order.keys()).boxed().toList();
+        if (!(read instanceof Waiting) && !order.isBarrier() && Collections.disjoint(waitingKeys, keys)) {
+            return read;
+        }
+        waitingKeys.addAll(keys);
+        return read instanceof Waiting ? read : new HeldBack();
     }
 
     /** A webhook decides this itself, because it can tell a failing handler from an outage. */
@@ -213,6 +241,7 @@ final class MessageReader {
 
     private static Read evaluated(
             Renderer renderer,
+            LaterChanges later,
             GroupEvent event,
             @Nullable SharedMetadata shared,
             FilterResult result,
@@ -227,7 +256,11 @@ final class MessageReader {
                 case FAILED -> new Failed(DeadLetter.FILTER_FAILED, result.reason(), result.unsent());
             };
         } catch (TransformFailed failed) {
-            return new Failed(DeadLetter.TRANSFORM_FAILED, failed.reason(), Optional.empty());
+            return switch (failed.lacksValue() ? later.of(event, isReplay) : LaterChanges.Verdict.DEAD_LETTER) {
+                case PASS_OVER -> new Superseded();
+                case WAIT -> new Waiting();
+                case DEAD_LETTER -> new Failed(DeadLetter.TRANSFORM_FAILED, failed.reason(), Optional.empty());
+            };
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.penstock.broker.engine.sinks.log;
 
+import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.RowVersions;
@@ -12,10 +14,12 @@ import dev.penstock.storage.model.Lsn;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the events of one run from the log, and finds out where their transactions end. It renders nothing. */
+/** Selects the events of one run from the log, and finds out where their transactions end. */
 final class LogScan {
 
     /** One read looks at this much of the log, so that a filter which matches nothing does not occupy a reader. */
@@ -95,8 +99,14 @@ final class LogScan {
      * must carry the end of that transaction if no other follows.
      *
      * @param nowMillis log time
+     * @param incomplete has a verdict for an update whose message would hide that it lacks a value
      */
-    List<SelectedEvent> next(MachineView view, GroupState group, Allowance allowance, long nowMillis) {
+    List<SelectedEvent> next(
+            MachineView view,
+            GroupState group,
+            Allowance allowance,
+            long nowMillis,
+            Function<GroupEvent, Optional<LaterChanges.Verdict>> incomplete) {
         seenEnd = view.stream(group.streamId()).orElseThrow().end();
         if (scanned < group.readPosition() && leftovers.readPosition != group.readPosition()) {
             leftovers = new Leftovers(view, group);
@@ -110,7 +120,7 @@ final class LogScan {
             spent += batch.columns().unpackedBytes();
             delayMillis = Math.max(0, filter.dueMillis(batch, 0, group.config().delayMillis()) - nowMillis);
             if (delayMillis == 0) {
-                scan(view, group, batch, versions);
+                scan(view, group, batch, versions, incomplete);
             }
         }
         if (scanned >= readPlan.stop() || (scanned == seenEnd && sourceHasPassed(view, group))) {
@@ -132,7 +142,12 @@ final class LogScan {
                 || (sendable() < allowance.maxEvents() && allowance.fits(selectedEvents.size(), selectedBytes));
     }
 
-    private void scan(MachineView view, GroupState group, LogBatch batch, @Nullable RowVersions versions) {
+    private void scan(
+            MachineView view,
+            GroupState group,
+            LogBatch batch,
+            @Nullable RowVersions versions,
+            Function<GroupEvent, Optional<LaterChanges.Verdict>> incomplete) {
         boolean[] subjects = filter.subjects(batch);
         for (long end = Math.min(batch.endOffset(), readPlan.stop()); scanned < end; scanned++) {
             int i = (int) (scanned - batch.baseOffset());
@@ -145,7 +160,16 @@ final class LogScan {
                     ? leftovers.hasMessage(view, group, scanned)
                             || (leftovers.isBlocked(batch, i) && filter.matches(subjects, batch, i))
                     : filter.matches(subjects, batch, i) && (versions == null || !versions.isSuperseded(batch, i));
-            if (wanted && !isSkipped(batch, i)) {
+            if (!wanted || isSkipped(batch, i)) {
+                continue;
+            }
+            LaterChanges.Verdict verdict =
+                    incomplete.apply(new GroupEvent(batch, i, scanned)).orElse(null);
+            if (verdict == LaterChanges.Verdict.WAIT) {
+                delayMillis = LaterChanges.WAIT_MILLIS;
+                return;
+            }
+            if (verdict != LaterChanges.Verdict.PASS_OVER) {
                 open = wholeTransactions && !standsAlone(batch, i) ? new Transaction(batch, i) : null;
                 selectedEvents.add(new SelectedEvent(scanned, batch.columns().valueBytes(i), open == null));
                 selectedBytes += batch.columns().valueBytes(i);

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.sinks.log;
 import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.broker.engine.events.EventRenderer;
+import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.GroupEvent;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the batches of one sink, for one generation and plan version of its group. One thread at a time calls it. */
@@ -69,7 +71,7 @@ public final class SinkReader {
             return Optional.empty();
         }
         List<SelectedEvent> selectedEvents =
-                current.next(view, group, allowance, log.state().logTimeMillis());
+                current.next(view, group, allowance, log.state().logTimeMillis(), incomplete(view, group));
         Rendered rendered =
                 render(view, group, firstBatch(selectedEvents, readPlan, current.continues(), allowance), allowance);
         List<SelectedEvent> taken = selectedEvents.subList(0, rendered.events.size());
@@ -77,6 +79,24 @@ public final class SinkReader {
         Sequence sequence = sequence(readPlan, current.continues(), taken);
         return Optional.of(new ReadResult(
                 rendered.events, messages, sequence, current.take(messages.length), List.of(), rendered.unfit));
+    }
+
+    /** An update that becomes a dead letter is selected like any other, and fails when it is rendered. */
+    private Function<GroupEvent, Optional<LaterChanges.Verdict>> incomplete(MachineView view, GroupState group) {
+        if (!isFinal() || !transforms.of(group).isShaped()) {
+            return _ -> Optional.empty();
+        }
+        EventRenderer renderer = EventRenderer.forGroup(view, group, transforms, /* isFinal= */ true);
+        LaterChanges later = new LaterChanges(view, log.batches(), group, filter);
+        return event -> LaterChanges.namedBy(event.batch(), event.index())
+                .filter(_ -> renderer.lacksValue(event)
+                        && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
+                .map(_ -> later.of(event, /* isReplayed= */ false));
+    }
+
+    /** A copy, and a sink that removes unmatched rows, read the missing values again. */
+    private boolean isFinal() {
+        return !writing.isCopy() && filter.removals().isEmpty();
     }
 
     private ReadResult readRedriven(MachineView view, GroupState group, ReadPlan readPlan, Allowance allowance) {
@@ -169,9 +189,7 @@ public final class SinkReader {
                                 .sum())) {
             return Rendered.NOTHING;
         }
-        // A sink that removes unmatched rows reads the missing values again.
-        EventRenderer renderer = EventRenderer.forGroup(
-                view, group, transforms, !writing.isCopy() && filter.removals().isEmpty());
+        EventRenderer renderer = EventRenderer.forGroup(view, group, transforms, isFinal());
         List<SinkEvent> events = new ArrayList<>(selectedEvents.size());
         long valueBytes = 0;
         long size = 0;

@@ -33,8 +33,7 @@ public record Event(
         @Doc("The old values of changed columns, where they are known.")
         ObjectNode changes,
 
-        @Doc(
-                "The TOAST columns that did not change. In the record such a value can be newer than the event, or missing.")
+        @Doc("The TOAST columns that did not change. The record has the exact value of such a column, or lacks it.")
         List<String> unchanged,
 
         EventMetadata metadata,
@@ -73,11 +72,22 @@ public record Event(
             @Doc("The columns of `unchanged` whose values the source could not read from the table.")
             Optional<List<String>> unread,
 
+            @Doc("The later change of the row because of which the event lacks the values of `unread`.")
+            Optional<SupersedingChange> supersededBy,
+
+            @Doc(
+                    "Whether Postgres has sent the whole old row of an update, or only its replica identity. It is present only if the row is in a partition with another replica identity than the table under whose name it is published.")
+            @Words({"full", "key"})
+            Optional<String> oldRow,
+
             @Doc("What the application has said about the transaction.")
             Optional<ObjectNode> context,
 
             @Doc("Why the context of the transaction could not be used.")
             Optional<String> contextError) {}
+
+    @Doc("An update, a delete or a truncate, which can be in the same transaction.")
+    record SupersedingChange(Action action, Lsn commitLsn) {}
 
     @Doc("For each column, the size of its value in bytes of Postgres' text.")
     record OmittedValues(Map<String, Long> record, Map<String, Long> changes) {}
