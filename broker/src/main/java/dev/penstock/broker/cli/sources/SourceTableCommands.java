@@ -21,12 +21,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands {@code sources check|tables|add-table|replica-identity|exclude-column|include-column}, for which the leader connects to the database. Stateless. */
+/** Commands {@code sources check|tables|add-table|exclude-column|include-column}, for which the leader connects to the database. Stateless. */
 final class SourceTableCommands {
 
     private SourceTableCommands() {}
 
-    private static void print(Session session, List<String> statements, String cost, boolean dryRun, String ifNone) {
+    static void print(Session session, List<String> statements, String cost, boolean dryRun, String ifNone) {
         if (statements.isEmpty()) {
             session.out().println(ifNone);
         } else {
@@ -190,48 +190,6 @@ final class SourceTableCommands {
             } else {
                 applied.forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
                 session.err().println("penstock backfill start copies the rows that exist already.");
-            }
-        }
-    }
-
-    @Command(
-            name = "replica-identity",
-            description = {
-                "Gives tables REPLICA IDENTITY FULL, so that their updates and deletes have all old values.",
-                "Postgres then writes the whole old row to the WAL for each update and delete."
-            },
-            footer = {"", "Example: penstock sources replica-identity --table public.orders"})
-    static final class ReplicaIdentity extends ClientCommand.OfDefaultSource implements Runnable {
-
-        @Option(
-                names = "--table",
-                required = true,
-                paramLabel = "SCHEMA.TABLE",
-                split = ",",
-                description = "Table to change, with its partitions. May be repeated.")
-        private List<String> tables = List.of();
-
-        @Option(names = "--dry-run", description = "Print the statements and their cost, and change nothing.")
-        private boolean dryRun;
-
-        @Mixin
-        private final OtherRole as = new OtherRole();
-
-        @Override
-        public void run() {
-            Databases.FullIdentity result = session.client()
-                    .sources()
-                    .databases()
-                    .setFullIdentity(source(), tables, as.account(session), dryRun);
-            if (session.isJson()) {
-                session.out().println(JsonNodeFactory.instance.pojoNode(result));
-            } else {
-                print(
-                        session,
-                        result.statements(),
-                        result.cost(),
-                        dryRun,
-                        "these tables have REPLICA IDENTITY FULL already");
             }
         }
     }

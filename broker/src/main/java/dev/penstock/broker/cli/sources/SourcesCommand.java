@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             SourceTableCommands.Check.class,
             SourceTableCommands.Tables.class,
             SourceTableCommands.AddTable.class,
-            SourceTableCommands.ReplicaIdentity.class,
+            ReplicaIdentityCommand.class,
             SourceTableCommands.ExcludeColumn.class,
             SourceTableCommands.IncludeColumn.class,
             SourceChangeCommands.Pause.class,

@@ -137,16 +137,9 @@ public final class SourceDoctor {
         return statements;
     }
 
-    /**
-     * Gives the tables and their partitions REPLICA IDENTITY FULL, all or none. Completes with the statements that this takes.
-     *
-     * @param dryRun true to run none of them
-     */
-    public CompletableFuture<List<String>> setFullIdentity(Existing target, Optional<Account> as, boolean dryRun) {
-        return alter(target, databases::fullIdentity, as, dryRun, "the owner of the tables", "replica-identity");
-    }
+    
 
-    /** Leaves columns out of the source's publication, and completes as {@link #setFullIdentity} does. */
+    /** Leaves columns out of the source's publication. Completes with the statements that this takes. */
     public CompletableFuture<List<String>> excludeColumns(
             String source, TableName table, List<String> columns, Optional<Account> as, boolean dryRun) {
         return alter(
@@ -158,7 +151,7 @@ public final class SourceDoctor {
                 "exclude-column");
     }
 
-    /** Publishes columns that were left out, and completes as {@link #setFullIdentity} does. */
+    /** Publishes columns that were left out, and completes as {@link #excludeColumns} does. */
     public CompletableFuture<List<String>> includeColumns(
             String source, TableName table, List<String> columns, Optional<Account> as, boolean dryRun) {
         return alter(

@@ -74,6 +74,7 @@ public final class SourceService implements AutoCloseable {
     private final DatabaseThreads threads = new DatabaseThreads("penstock-source-admin", THREADS);
     private final SourceAdmission admission;
     private final SourceDoctor doctor;
+    private final OldValuesService oldValues;
 
     /** @param followed completes when the leader's replicators match the log */
     public SourceService(
@@ -89,6 +90,11 @@ public final class SourceService implements AutoCloseable {
         this.followed = followed;
         this.admission = new SourceAdmission(sources, databases);
         this.doctor = new SourceDoctor(sources, setups, databases);
+        this.oldValues = new OldValuesService(sources, databases);
+    }
+
+    public OldValuesService oldValues() {
+        return oldValues;
     }
 
     public SourceDoctor doctor() {
@@ -394,5 +400,6 @@ public final class SourceService implements AutoCloseable {
     public void close() {
         threads.close();
         doctor.close();
+        oldValues.close();
     }
 }

@@ -39,13 +39,12 @@ import java.util.stream.Stream;
 final class DoctorApi {
 
     /** Two examinations and the statements between them, with a database that responds slowly. */
-    private static final long EXAMINATION_MILLIS = 60_000;
+    static final long EXAMINATION_MILLIS = 60_000;
 
     /** A fix may have a statement for each table, and one for each schema. */
     private static final int MAX_STATEMENTS = 3 * MAX_TABLES;
 
-    private static final String COST_OF_FULL_IDENTITY =
-            "Postgres then writes the whole old row to the WAL for each update and delete, which costs most with wide rows. The statement locks the table for a moment. Earlier events stay without their old values.";
+    
 
     private static final String COST_OF_COLUMN_LIST =
             "The publication then lists the table's other columns. A column that is added later is not published until you add it to that list, and the alert columns_unpublished names it. Postgres refuses to drop a listed column or to change its type, and DROP COLUMN with CASCADE takes the table out of the publication. Earlier events keep their values.";
@@ -105,18 +104,7 @@ final class DoctorApi {
             @Doc("The statements that were run. There are none if all tables were published.")
             List<String> applied) {}
 
-    record SetFullIdentityRequest(
-            @JsonUnwrapped AddTablesRequest of,
-
-            @Doc("Return the statements, and run none.") @Default("false")
-            boolean dryRun) {}
-
-    record FullIdentity(
-            @Doc("There are none if all tables had that identity.")
-            List<String> statements,
-
-            @Doc("False after a dry run.") boolean applied,
-            @Doc("Sentences for people.") String cost) {}
+    
 
     record ExcludeColumnsRequest(
             @Doc("As `schema.table`.") String table,
@@ -217,14 +205,7 @@ final class DoctorApi {
 
     private Stream<Route> ofColumns() {
         return Stream.of(
-                command("replica-identity")
-                        .named("setFullIdentity", """
-                                Give tables and their partitions REPLICA IDENTITY FULL, all or none. Their updates and deletes then have \
-                                all old values, for which Postgres writes the whole old row to the WAL.""")
-                        .body(SetFullIdentityRequest.class)
-                        .returns(200, FullIdentity.class, "The statements and their cost.")
-                        .handle(this::setFullIdentity)
-                        .onLeader(Repeat.SAFE),
+                
                 command("exclude-columns")
                         .named(
                                 "excludeColumns",
@@ -261,20 +242,7 @@ final class DoctorApi {
                 .thenApply(applied -> Reply.ok(new AddedTables(applied)));
     }
 
-    private CompletableFuture<Reply<FullIdentity>> setFullIdentity(Call<SourcePath, SetFullIdentityRequest> call) {
-        Existing target =
-                new Existing(call.parameters().source(), call.body().of().tables());
-        boolean dryRun = call.body().dryRun();
-        return doctor.setFullIdentity(target, call.body().of().as().map(OtherRole::account), dryRun)
-                // The warnings that asked for it end with the response, or later if Postgres is slow. The change is
-                // made either way.
-                .thenCompose(statements -> filters.refresh(
-                                target.source(), new Object(), call.exchange().waitForLook())
-                        .handle((refreshed, late) -> statements))
-                .thenApplyAsync(
-                        statements -> Reply.ok(new FullIdentity(statements, !dryRun, COST_OF_FULL_IDENTITY)),
-                        call.exchange().executor());
-    }
+    
 
     private CompletableFuture<Reply<ExcludedColumns>> excludeColumns(Call<SourcePath, ExcludeColumnsRequest> call) {
         ExcludeColumnsRequest request = call.body();

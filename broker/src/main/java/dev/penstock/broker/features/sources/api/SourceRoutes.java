@@ -29,8 +29,9 @@ public final class SourceRoutes {
                 new SourceApi(state, cluster, control, new SourceFigures(service, statuses), backfills, readers);
         SourceChanges changes = new SourceChanges(service, sources);
         DoctorApi doctor = new DoctorApi(service, backfills.filterCheck());
+        OldValuesApi oldValues = new OldValuesApi(service.oldValues(), backfills.filterCheck());
         BackfillApi backfillApi = new BackfillApi(backfills, readers);
-        return Stream.of(sources.routes(), changes.routes(), changes.commands(), doctor.routes(), backfillApi.routes())
+        return Stream.of(sources.routes(), changes.routes(), changes.commands(), doctor.routes(), oldValues.routes(), backfillApi.routes())
                 .flatMap(List::stream)
                 .toList();
     }
