@@ -18,5 +18,5 @@ create role penstock login replication password :'password';
 grant select on orders to penstock;
 
 -- Owned by the administrator: add tables with ALTER PUBLICATION, at any time.
-create publication penstock for table orders;
+create publication penstock for table orders with (publish_generated_columns = stored);
 SQL

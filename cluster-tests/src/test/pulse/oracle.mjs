@@ -30,10 +30,10 @@ const filters = {
 };
 const refusals = [
   ['invoice', {}, 'enums: { Stage'],
-  ['draft', {}, 'ADD TABLE "public"."Draft"'],
+  ['draft', {}, 'add-table SOURCE public.Draft'],
   ['visit', {}, 'publish_via_partition_root'],
   ['product', {}, 'omit: { gross'],
-  ['user', { delete: { role: 'ADMIN' } }, 'REPLICA IDENTITY FULL'],
+  ['user', { delete: { role: 'ADMIN' } }, 'sources replica-identity --table'],
   ['sample', { create: { english: { gt: 'a' } } }, 'collation'],
 ];
 

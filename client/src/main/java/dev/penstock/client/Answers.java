@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Converts responses of nodes to results, or to exceptions. Stateless. */
@@ -33,7 +35,19 @@ final class Answers {
                 problem.path("code").asText("HTTP_" + answer.statusCode()),
                 problem.path("detail").asText(problem.path("title").asText("no further detail")),
                 problem.path("request_id").asText(""),
-                null);
+                null,
+                needsFullIdentity(problem.path("risks")));
+    }
+
+    private static List<String> needsFullIdentity(JsonNode risks) {
+        Set<String> tables = new TreeSet<>();
+        for (JsonNode risk : risks) {
+            if (risk.path("needs_full_identity").isEmpty()) {
+                return List.of();
+            }
+            risk.path("needs_full_identity").forEach(table -> tables.add(table.asText()));
+        }
+        return List.copyOf(tables);
     }
 
     static <T> Function<HttpResponse<byte[]>, T> of(Class<T> type) {

@@ -25,12 +25,18 @@ public final class Databases {
     }
 
     /**
-     * Result of {@link #setFullIdentity}.
+     * Result of {@link #setFullIdentity} and {@link #removeFullIdentity}.
      *
      * @param statements empty if all tables had that identity
-     * @param cost sentences for people
+     * @param cost sentences for people, with an estimate of the WAL for each table
+     * @param needsOwner true if the source's role may not run the statements
      */
-    public record FullIdentity(List<String> statements, boolean applied, String cost) {}
+    public record FullIdentity(List<String> statements, boolean applied, String cost, boolean needsOwner) {
+
+        public FullIdentity(List<String> statements, boolean applied, String cost) {
+            this(statements, applied, cost, false);
+        }
+    }
 
     /**
      * Result of {@link #excludeColumns}.
@@ -115,6 +121,7 @@ public final class Databases {
 
     /**
      * Gives tables and their partitions {@code REPLICA IDENTITY FULL}, all or none, so that their events have all old values.
+     * The source does the same for their later partitions.
      *
      * @param as null = the role of the source
      * @param dryRun true to change nothing
@@ -123,6 +130,21 @@ public final class Databases {
         return post(
                 Sources.path(source) + "/replica-identity",
                 Json.object(Map.of("tables", tables, "dry_run", dryRun)).putPOJO("as", as),
+                false,
+                FullIdentity.class);
+    }
+
+    /**
+     * Undoes {@link #setFullIdentity}. A table keeps its identity if Postgres would reject its writes otherwise, which the cost then says.
+     *
+     * @param as null = the role of the source
+     * @param dryRun true to change nothing
+     */
+    public FullIdentity removeFullIdentity(String source, List<String> tables, @Nullable Account as, boolean dryRun) {
+        return post(
+                Sources.path(source) + "/replica-identity",
+                Json.object(Map.of("tables", tables, "dry_run", dryRun, "remove", true))
+                        .putPOJO("as", as),
                 false,
                 FullIdentity.class);
     }

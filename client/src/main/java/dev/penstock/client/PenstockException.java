@@ -1,5 +1,6 @@
 package dev.penstock.client;
 
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +30,25 @@ public final class PenstockException extends RuntimeException {
     private final String code;
     private final String detail;
     private final String requestId;
+    private final String[] needsFullIdentity;
 
     PenstockException(int status, String code, String detail, String requestId, @Nullable Throwable cause) {
+        this(status, code, detail, requestId, cause, List.of());
+    }
+
+    PenstockException(
+            int status,
+            String code,
+            String detail,
+            String requestId,
+            @Nullable Throwable cause,
+            List<String> needsFullIdentity) {
         super((status == 0 ? "" : status + " ") + code + ": " + detail, cause);
         this.status = status;
         this.code = code;
         this.detail = detail;
         this.requestId = requestId;
+        this.needsFullIdentity = needsFullIdentity.toArray(String[]::new);
     }
 
     /** HTTP status; 0 if there was no response. */
@@ -56,6 +69,14 @@ public final class PenstockException extends RuntimeException {
     /** Id of the request in the node's log; empty if unknown. */
     public String requestId() {
         return requestId;
+    }
+
+    /**
+     * Returns the tables for which {@link Databases#setFullIdentity} ends this refusal. There are none if it has another cause too, or if
+     * that step is not safe.
+     */
+    public List<String> needsFullIdentity() {
+        return List.of(needsFullIdentity);
     }
 
     /** True for a temporary fault, after which a loop repeats the request. */

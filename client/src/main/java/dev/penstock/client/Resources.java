@@ -29,6 +29,12 @@ public final class Resources {
         return requests.call("POST", "/v1/resources/plan", body, WAIT, true, ObjectNode.class);
     }
 
+    /** Returns the same as if the tables had the old values that the document's consumers need, as far as Postgres allows that. */
+    public ObjectNode planWithOldValues(ObjectNode document, boolean prune) {
+        byte[] body = Json.write(Map.of("resources", document, "prune", prune, "assume_old_values", true));
+        return requests.call("POST", "/v1/resources/plan", body, WAIT, true, ObjectNode.class);
+    }
+
     /**
      * Returns the changes that were made.
      *

@@ -1,11 +1,11 @@
 package dev.penstock.base.alerts;
 
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.TableArgument;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Values as they appear in the sentences of alerts. Pure. */
@@ -14,7 +14,6 @@ public final class Words {
     private static final int MOST_NAMES = 5;
     private static final int MOST_CHARACTERS = 1_000;
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB");
-    private static final Pattern PLAIN_ARGUMENT = Pattern.compile("[A-Za-z0-9_./:@,=+-]+");
 
     public static final String FREE_SPACE =
             "Enlarge the disk, or run `penstock streams retention STREAM --disk-share 70`, which"
@@ -67,15 +66,9 @@ public final class Words {
         return Failure.of(beginning).then(cause.map(Words::ending));
     }
 
-    /**
-     * A table's name as one argument for a shell. A name with a backtick or a control character is left for the operator to
-     * type, because it would end the command early.
-     */
+    /** See {@link TableArgument#of}. */
     public static String tableArgument(String table) {
-        if (table.chars().anyMatch(c -> c == '`' || Character.isISOControl(c))) {
-            return "TABLE";
-        }
-        return PLAIN_ARGUMENT.matcher(table).matches() ? table : "'" + table.replace("'", "'\\''") + "'";
+        return TableArgument.of(table);
     }
 
     /** Returns the kind and the name of a group, such as "webhook orders". */

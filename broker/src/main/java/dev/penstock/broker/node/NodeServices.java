@@ -37,6 +37,7 @@ import dev.penstock.broker.features.members.UpgradeTask;
 import dev.penstock.broker.features.replay.ReplayService;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.ClusterSources;
+import dev.penstock.broker.features.sources.IdentityKeeper;
 import dev.penstock.broker.features.sources.PostgresDatabases;
 import dev.penstock.broker.features.sources.ReplicatedCommits;
 import dev.penstock.broker.features.sources.SourceReaders;
@@ -230,6 +231,7 @@ final class NodeServices {
                         new PostgresDatabases(),
                         tasks::followed));
         backfills.check().askThrough(sourceAdministration.doctor());
+        open.add("identity keeper", new IdentityKeeper(readers, sourceAdministration.oldValues()));
         documents = open.add(
                 "definitions of documents",
                 new DocumentService(

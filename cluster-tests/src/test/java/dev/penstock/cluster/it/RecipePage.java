@@ -41,6 +41,7 @@ final class RecipePage implements AutoCloseable {
                 "create schema recipes",
                 "create table recipes.orders (id int primary key, status text, amount numeric(12,2), note text)",
                 "create table recipes.users (id int primary key, name text, email text, password_hash text)",
+                "alter table recipes.orders owner to " + TestCluster.ROLE,
                 "grant usage on schema recipes to " + TestCluster.ROLE,
                 "alter table recipes.orders owner to " + TestCluster.ROLE,
                 "grant select on " + TABLES + " to " + TestCluster.ROLE,
@@ -100,5 +101,9 @@ final class RecipePage implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         postgres.execute("drop schema recipes cascade");
+        cluster.client(cluster.follower())
+                .sources()
+                .databases()
+                .removeFullIdentity("main", List.of("recipes.orders"), null, false);
     }
 }

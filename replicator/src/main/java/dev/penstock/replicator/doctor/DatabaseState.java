@@ -1,6 +1,8 @@
 package dev.penstock.replicator.doctor;
 
+import dev.penstock.storage.model.IdentityAdvice;
 import dev.penstock.storage.model.PublicationFacts.Unlogged;
+import dev.penstock.storage.model.RejectedWrites;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.List;
@@ -179,51 +181,39 @@ public record DatabaseState(
     /**
      * @param kind pg_class.relkind: r, p, …
      * @param identity pg_class.relreplident: d, i, f, n
-     * @param identityColumns columns of the replica identity; empty if there is none
      * @param toastable columns outside the identity that an update omits if they are large and unchanged
-     * @param unsentIdentity columns of the identity that are not sent: generated ones, and those missing in the
-     *     publication's column list
-     * @param filteredOutsideIdentity columns that the publication's row filter uses and the identity lacks
+     * @param rejection present if Postgres refuses its updates and deletes while all its changes are published
      * @param rowSecurity row-level security hides rows from this role
-     * @param lesserPartitions partitions with another identity, if the table has REPLICA IDENTITY FULL; quoted names
+     * @param lesserPartitions if the table has REPLICA IDENTITY FULL, what gives that to the partitions that lack it
      */
     public record Table(
             String name,
             char kind,
             boolean unlogged,
             char identity,
-            List<String> identityColumns,
+
             boolean toastable,
             List<String> generated,
-            List<String> unsentIdentity,
-            List<String> filteredOutsideIdentity,
+            Optional<RejectedWrites> rejection,
             boolean hasChildren,
             boolean rowSecurity,
             boolean mayUseSchema,
             boolean maySelect,
             boolean owned,
             boolean published,
-            List<String> lesserPartitions) {
+            IdentityAdvice lesserPartitions) {
 
         public Table {
-            lesserPartitions = List.copyOf(lesserPartitions);
-            identityColumns = List.copyOf(identityColumns);
             generated = List.copyOf(generated);
-            unsentIdentity = List.copyOf(unsentIdentity);
-            filteredOutsideIdentity = List.copyOf(filteredOutsideIdentity);
         }
 
         boolean isTable() {
             return kind == 'r' || kind == 'p';
         }
 
-        boolean hasIdentity() {
-            return kind != 'r' || identity == 'f' || !identityColumns.isEmpty();
-        }
-
         /** If false, Postgres refuses UPDATE and DELETE as soon as the table is published for them. */
         public boolean mayBePublished() {
-            return hasIdentity() && unsentIdentity.isEmpty();
+            return rejection.isEmpty();
         }
     }
 

@@ -26,7 +26,7 @@ final class PublicationCheck {
             findings.add(missing(target, database));
             return findings;
         }
-        operations(target, publication.get()).ifPresent(findings::add);
+        operations(target, database, publication.get()).ifPresent(findings::add);
         if (findings.isEmpty()) {
             findings.add(Finding.ok(Check.PUBLICATION, described(target, database, publication.get())));
         }
@@ -97,8 +97,8 @@ final class PublicationCheck {
                     Check.PUBLICATION,
                     found,
                     why,
-                    Fix.byHand("name tables with --table or in source.tables, or run CREATE PUBLICATION "
-                            + SqlText.identifier(target.publication()) + " FOR TABLE … as their owner"));
+                    Fix.byHand(
+                            "name tables with --table or in source.tables, and the doctor prints the statement for their owner"));
         }
         if (!unknown(database).isEmpty()) {
             return Finding.fail(Check.PUBLICATION, found, why, Fix.byHand("correct the list of tables first"));
@@ -106,7 +106,7 @@ final class PublicationCheck {
         String create =
                 database.wanted().create(target.publication(), database.server().majorVersion());
         if (!broken.isEmpty()) {
-            return Finding.obstacle(MISSING, Check.PUBLICATION, found, why, Fix.byHand(breaks(broken), create));
+            return Finding.obstacle(MISSING, Check.PUBLICATION, found, why, Fix.byHand(breaks(broken)));
         }
         return new Finding(
                 Check.PUBLICATION,
@@ -159,11 +159,11 @@ final class PublicationCheck {
                 "changes of a table are sent from the moment on in which it is published",
                 new Fix(
                         broken.isEmpty() ? by + when : breaks(broken),
-                        List.of(database.wanted().add(target.publication(), lacking)),
+                        broken.isEmpty() ? List.of(database.wanted().add(target.publication(), lacking)) : List.of(),
                         broken.isEmpty() && isFixed)));
     }
 
-    private static Optional<Finding> operations(Target target, Publication publication) {
+    private static Optional<Finding> operations(Target target, DatabaseState database, Publication publication) {
         List<String> left = publication.leftOut();
         if (left.isEmpty()) {
             return Optional.empty();
@@ -172,7 +172,13 @@ final class PublicationCheck {
                 Check.PUBLICATION,
                 "publication '" + target.publication() + "' leaves out " + String.join(", ", left),
                 "consumers never receive these",
-                Fix.byHand("if they are to be events", SqlText.publishAll(target.publication()))));
+                database.tables().stream()
+                        .filter(Table::published)
+                        .flatMap(table -> table.rejection().stream())
+                        .findFirst()
+                        .map(rejection -> Fix.byHand("with all actions, " + rejection.obstacle()))
+                        .orElseGet(() ->
+                                Fix.byHand("if they are to be events", SqlText.publishAll(target.publication())))));
     }
 
     private static String described(Target target, DatabaseState database, Publication publication) {

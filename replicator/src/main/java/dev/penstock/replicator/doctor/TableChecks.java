@@ -6,9 +6,17 @@ import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.replicator.doctor.DatabaseState.Values;
 import dev.penstock.replicator.render.NumberForm;
 import dev.penstock.replicator.render.NumberForms;
+import dev.penstock.storage.model.IdentityAdvice;
+import dev.penstock.storage.model.PublicationFacts.Unlogged;
+import dev.penstock.storage.model.RejectedWrites;
+import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that publishing the tables does not harm the application, and that events have all changes. Pure. */
@@ -18,7 +26,7 @@ final class TableChecks {
 
     /** Tables whose UPDATEs and DELETEs Postgres refuses as soon as they are published. */
     static List<Table> broken(DatabaseState database) {
-        return refuses(database) ? where(database, table -> !table.unlogged() && !table.mayBePublished()) : List.of();
+        return refuses(database) ? where(database, table -> !table.mayBePublished()) : List.of();
     }
 
     private static boolean refuses(DatabaseState database) {
@@ -35,9 +43,9 @@ final class TableChecks {
         kinds(database, findings);
         unlogged(database, findings);
         identity(database, findings);
-        unsent(database, findings);
+
         partitions(database, findings);
-        filters(database, findings);
+
         generated(target, database, findings);
         rowSecurity(target, database, findings);
         children(database, findings);
@@ -47,7 +55,8 @@ final class TableChecks {
             String note = partial.isEmpty() || target.options().getOrDefault(CaptureSettings.WHOLE_ROWS)
                     ? ""
                     : "; large values that an update does not change are named in 'unchanged' and not repeated ("
-                            + ListText.some(partial) + "): whole_rows or REPLICA IDENTITY FULL would repeat them";
+                            + ListText.some(partial)
+                            + "): whole_rows or penstock sources replica-identity would repeat them";
             findings.add(
                     Finding.ok(Check.TABLES, ListText.count(database.tables().size(), "table") + note));
         }
@@ -80,65 +89,74 @@ final class TableChecks {
                 .toList();
         String why = "their changes are not in the WAL";
         if (!needed.isEmpty()) {
-            findings.add(Finding.fail(Check.TABLES, "unlogged: " + ListText.some(needed), why, setLogged(needed)));
+            findings.add(
+                    Finding.fail(Check.TABLES, "unlogged: " + ListText.some(needed), why, setLogged(database, needed)));
         }
         if (!others.isEmpty()) {
             findings.add(Finding.warn(
                     Check.TABLES,
                     "left out because they are unlogged: " + ListText.some(others),
                     why,
-                    setLogged(others)));
+                    setLogged(database, others)));
         }
     }
 
-    private static Fix setLogged(List<String> tables) {
+    /** A table is published as soon as it is logged, so it may need a replica identity first. */
+    private static Fix setLogged(DatabaseState database, List<String> names) {
+        Map<String, Unlogged> known = new HashMap<>();
+        database.unlogged().forEach(one -> known.put(one.table().text(), one));
+        where(database, Table::unlogged)
+                .forEach(table -> known.putIfAbsent(
+                        table.name(), new Unlogged(TableName.parse(table.name()), List.of(), table.rejection())));
+        List<Unlogged> tables = names.stream()
+                .map(name -> Objects.requireNonNull(known.get(name)))
+                .toList();
         return new Fix(
-                "rewrites the table under a lock",
+                "rewrites the table under a lock"
+                        + tables.stream()
+                                .map(Unlogged::obstacle)
+                                .filter(text -> !text.isEmpty())
+                                .findFirst()
+                                .map(text -> ". " + text)
+                                .orElse(""),
                 tables.stream()
-                        .map(table -> "ALTER TABLE " + SqlText.table(table) + " SET LOGGED")
+                        .flatMap(table -> table.cure().stream())
+                        .distinct()
                         .toList(),
                 false);
     }
 
+    /** The many tables that only lack an identity have one finding, and each other table has its own. */
     private static void identity(DatabaseState database, List<Finding> findings) {
-        List<Table> without =
-                broken(database).stream().filter(table -> !table.hasIdentity()).toList();
+        Map<Boolean, List<RejectedWrites>> byLack = broken(database).stream()
+                .filter(table -> !table.unlogged())
+                .flatMap(table -> table.rejection().stream())
+                .collect(Collectors.partitioningBy(one -> one.lacksIdentity() && altersOnlyTheTable(one)));
+        List<RejectedWrites> without = byLack.getOrDefault(true, List.of());
         if (!without.isEmpty()) {
             findings.add(Finding.fail(
                     Check.TABLES,
                     "no usable replica identity (no primary key that is immediate, or REPLICA IDENTITY NOTHING): "
-                            + ListText.some(names(without)),
+                            + ListText.some(
+                                    without.stream().map(RejectedWrites::table).toList()),
                     "once published, Postgres refuses the application's own UPDATEs and DELETEs of them",
                     Fix.onRequest(
-                            "give them a primary key, or name a unique index with REPLICA IDENTITY USING INDEX, because a"
-                                    + " backfill needs one of these; or, at the price of the whole old row in the WAL for each"
-                                    + " update and delete",
-                            alter(without, " REPLICA IDENTITY FULL"))));
+                            "give them a primary key, because a backfill needs one; or run this, where FULL has the price of the whole"
+                                    + " old row in the WAL for each update and delete",
+                            without.stream().flatMap(one -> one.cure().stream()).toList())));
+        }
+        for (RejectedWrites one : byLack.getOrDefault(false, List.of())) {
+            findings.add(Finding.fail(
+                    Check.TABLES,
+                    one.table() + " cannot be updated, because " + one.cause(),
+                    "while it is published, Postgres refuses the application's own UPDATEs and DELETEs of it",
+                    new Fix(one.advice(), one.cure(), false, altersOnlyTheTable(one))));
         }
     }
 
-    private static void unsent(DatabaseState database, List<Finding> findings) {
-        for (Table table : broken(database)) {
-            List<String> columns = table.unsentIdentity();
-            if (columns.isEmpty()) {
-                continue;
-            }
-            boolean generated = table.generated().containsAll(columns);
-            findings.add(Finding.fail(
-                    Check.TABLES,
-                    generated
-                            ? "the replica identity of " + table.name() + " has generated columns, which are not sent: "
-                                    + ListText.some(columns)
-                            : "the column list of " + table.name() + " leaves out " + ListText.some(columns)
-                                    + " of its replica identity",
-                    "once published, Postgres refuses the application's own UPDATEs and DELETEs of it",
-                    generated
-                            ? Fix.byHand(
-                                    "take its primary key instead; give it one if it has none",
-                                    "ALTER TABLE " + SqlText.table(table.name()) + " REPLICA IDENTITY DEFAULT")
-                            : Fix.byHand("add these columns to the publication's list (ALTER PUBLICATION … SET TABLE"
-                                    + " …)")));
-        }
+    /** A publication may have other readers, so its owner decides about a change of it. */
+    private static boolean altersOnlyTheTable(RejectedWrites rejection) {
+        return !rejection.cure().isEmpty() && rejection.cure().stream().allMatch(sql -> sql.startsWith("ALTER TABLE "));
     }
 
     /**
@@ -151,36 +169,19 @@ final class TableChecks {
         }
         for (Table table : where(
                 database,
-                table -> table.published() && !table.lesserPartitions().isEmpty())) {
+                table -> table.published() && !table.lesserPartitions().equals(IdentityAdvice.NONE))) {
+            IdentityAdvice advice = table.lesserPartitions();
             findings.add(Finding.fail(
                     Check.TABLES,
-                    table.name() + " has REPLICA IDENTITY FULL, but its partitions have not: "
-                            + ListText.some(table.lesserPartitions()),
+                    table.name() + " has REPLICA IDENTITY FULL, but some of its partitions have not",
                     "the identity of a partitioned table is not that of its partitions: deletes and changes of these come"
                             + " without the old values",
-                    Fix.onRequest(
-                            "run this, or give the table REPLICA IDENTITY DEFAULT",
-                            table.lesserPartitions().stream()
-                                    .map(partition -> "ALTER TABLE " + partition + " REPLICA IDENTITY FULL")
-                                    .toList())));
-        }
-    }
-
-    private static void filters(DatabaseState database, List<Finding> findings) {
-        if (!refuses(database)) {
-            return;
-        }
-        for (Table table : where(
-                database,
-                table -> table.published() && !table.filteredOutsideIdentity().isEmpty())) {
-            findings.add(Finding.fail(
-                    Check.TABLES,
-                    "the row filter of " + table.name() + " asks for " + ListText.some(table.filteredOutsideIdentity())
-                            + ", not of its replica identity",
-                    "Postgres refuses the application's own UPDATEs and DELETEs of it",
-                    Fix.onRequest(
-                            "filter in Penstock's groups instead, or",
-                            alter(List.of(table), " REPLICA IDENTITY FULL"))));
+                    advice.obstacles().isEmpty()
+                            ? Fix.onRequest(
+                                    "run this, or penstock sources replica-identity, which also takes care of later partitions",
+                                    advice.statements())
+                            : Fix.byHand(advice.obstacles().getFirst()
+                                    + ". If you need no old values, run penstock sources replica-identity --remove")));
         }
     }
 
@@ -254,12 +255,6 @@ final class TableChecks {
                     "events have them as JSON numbers, which JavaScript, jq 1.6 and others round",
                     Fix.byHand("set bigint: safe for the source, unless all consumers read 64-bit integers")));
         }
-    }
-
-    private static List<String> alter(List<Table> tables, String what) {
-        return tables.stream()
-                .map(table -> "ALTER TABLE " + SqlText.table(table.name()) + what)
-                .toList();
     }
 
     private static List<Table> where(DatabaseState database, Predicate<Table> condition) {

@@ -1,7 +1,10 @@
 package dev.penstock.replicator.feed;
 
+import dev.penstock.replicator.identity.TableIdentity;
+import dev.penstock.storage.model.RejectedWrites;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A table with what decides whether it can be joined to others, as the catalog describes it.
@@ -10,6 +13,7 @@ import java.util.List;
  * @param foreignKeys its own and those that refer to it, including those that only partitions have
  * @param leaves the table itself, or its partitions
  * @param hidesRows whether row security applies to the source's role
+ * @param rejections the writes that Postgres rejects once the table is published, with its partitions and children
  */
 public record RelatedTable(
         TableName name,
@@ -20,7 +24,8 @@ public record RelatedTable(
         List<ForeignKey> foreignKeys,
         List<Leaf> leaves,
         boolean hasSchemaPrivilege,
-        boolean hidesRows) {
+        boolean hidesRows,
+        List<RejectedWrites> rejections) {
 
     /**
      * @param readable whether the source's role may select it
@@ -47,8 +52,14 @@ public record RelatedTable(
      *
      * @param ancestors the tables of which it is a partition
      * @param identity the columns that a delete has
+     * @param published the facts for the guard, as they are once the table is published; empty if it is no table
      */
-    public record Leaf(TableName name, List<TableName> ancestors, List<String> identity, List<Index> indexes) {}
+    public record Leaf(
+            TableName name,
+            List<TableName> ancestors,
+            List<String> identity,
+            List<Index> indexes,
+            Optional<TableIdentity> published) {}
 
     public List<String> columnNames() {
         return columns.stream().map(Column::name).toList();

@@ -4,6 +4,7 @@ import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.RejectedWrites;
 import dev.penstock.storage.model.TableName;
 import java.util.Collection;
 import java.util.List;
@@ -165,7 +166,7 @@ public interface SourceSession extends AutoCloseable {
      * @param oids by table: another one if a table was dropped, and another one took its name
      * @param children unpublished tables that inherit from a published one which has published children, with their
      *     parents
-     * @param refusedWrites a sentence for each table whose updates or deletes Postgres refuses because it is published
+     * @param publication has the guard's result for each table too
      */
     record Coverage(
             boolean known,
@@ -175,8 +176,7 @@ public interface SourceSession extends AutoCloseable {
             Map<String, List<String>> oldValues,
             Map<String, Long> oids,
             Map<String, String> children,
-            PublicationFacts publication,
-            List<String> refusedWrites) {
+            PublicationFacts publication) {
         public Coverage {
             tables = List.copyOf(tables);
             uncovered = List.copyOf(uncovered);
@@ -184,11 +184,17 @@ public interface SourceSession extends AutoCloseable {
             oldValues = Map.copyOf(oldValues);
             oids = Map.copyOf(oids);
             children = Map.copyOf(children);
-            refusedWrites = List.copyOf(refusedWrites);
         }
 
         public Coverage(List<String> tables, List<String> uncovered) {
-            this(false, tables, uncovered, Map.of(), Map.of(), Map.of(), Map.of(), PublicationFacts.UNKNOWN, List.of());
+            this(false, tables, uncovered, Map.of(), Map.of(), Map.of(), Map.of(), PublicationFacts.UNKNOWN);
+        }
+
+        /** Returns a sentence for each table whose updates or deletes Postgres refuses because it is published. */
+        public List<String> refusedWrites() {
+            return publication.identities().rejected().stream()
+                    .map(RejectedWrites::sentence)
+                    .toList();
         }
     }
 }

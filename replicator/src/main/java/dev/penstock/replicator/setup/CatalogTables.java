@@ -7,14 +7,17 @@ import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.flow.Replicator;
+import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.inspection.CatalogTableFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.inspection.TableListFinder;
 import dev.penstock.replicator.postgres.publication.ColumnList;
 import dev.penstock.replicator.postgres.publication.FullIdentity;
+import dev.penstock.replicator.postgres.publication.IdentityChange;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.rows.BackfillTargets;
 import dev.penstock.storage.model.TableName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,17 +61,41 @@ public final class CatalogTables {
         }
     }
 
-    /**
-     * See {@link FullIdentity#find}. Blocks.
-     *
-     * @throws NotAccepted with the reason, if the database cannot be asked
-     */
-    public static TableAlteration fullIdentity(SourceConfig config) {
-        try {
-            return FullIdentity.find(Replicator.settings(config, 0), config.tables());
+    /** See {@link FullIdentity#toFull}. Throws as {@link #all} does. */
+    public static IdentityChange fullIdentity(SourceConfig config, List<String> tables) {
+        try (FullIdentity identity = new FullIdentity(Replicator.settings(config, 0))) {
+            return identity.toFull(tables);
         } catch (SourceFault fault) {
             throw new NotAccepted(fault.failure());
         }
+    }
+
+    /** See {@link FullIdentity#toDefault}. Throws as {@link #all} does. */
+    public static IdentityChange defaultIdentity(SourceConfig config, List<String> tables, List<String> remaining) {
+        try (FullIdentity identity = new FullIdentity(Replicator.settings(config, 0))) {
+            return identity.toDefault(tables, remaining);
+        } catch (SourceFault fault) {
+            throw new NotAccepted(fault.failure());
+        }
+    }
+
+    /** See {@link FullIdentity#keep}. A table that fails does not hold back the others. Throws as {@link #all} does. */
+    public static FixResult keepIdentities(SourceConfig config, List<String> tables) {
+        List<String> applied = new ArrayList<>();
+        List<FixResult.Refused> refused = new ArrayList<>();
+        try (FullIdentity identity = new FullIdentity(Replicator.settings(config, 0))) {
+            for (String table : tables) {
+                try {
+                    identity.keep(TableName.parse(table)).ifPresent(applied::add);
+                } catch (SourceFault fault) {
+                    refused.add(new FixResult.Refused(
+                            table, SqlFaults.isLocked(fault.getCause()) ? "it is in use" : fault.code()));
+                }
+            }
+        } catch (SourceFault fault) {
+            throw new NotAccepted(fault.failure());
+        }
+        return new FixResult(applied, refused);
     }
 
     /**

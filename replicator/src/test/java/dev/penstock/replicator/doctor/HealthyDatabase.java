@@ -6,11 +6,18 @@ import dev.penstock.replicator.doctor.DatabaseState.OtherSlot;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Slot;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
+import dev.penstock.replicator.identity.IdentityGuard;
+import dev.penstock.replicator.identity.TableIdentity;
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.storage.model.IdentityAdvice;
+import dev.penstock.storage.model.RejectedWrites;
+import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Facts of a database without findings, until a test changes a field. */
 final class HealthyDatabase {
@@ -46,44 +53,56 @@ final class HealthyDatabase {
     DatabaseState.Values values = new DatabaseState.Values(List.of(), List.of());
 
     static Table table(String name, char identity, String... identityColumns) {
+        return table(name, identity, List.of(identityColumns), true, true);
+    }
+
+    /** Table outside of the publication. */
+    static Table unpublished(String name, boolean owned, String... identityColumns) {
+        return table(name, 'd', List.of(identityColumns), owned, false);
+    }
+
+    private static Table table(String name, char identity, List<String> key, boolean owned, boolean published) {
+        Optional<RejectedWrites> rejection = rejection(name, identity, key, List.of(), List.of(), List.of());
         return new Table(
                 name,
                 'r',
                 false,
                 identity,
-                List.of(identityColumns),
                 false,
                 List.of(),
-                List.of(),
-                List.of(),
-                false,
-                false,
-                true,
-                true,
-                true,
-                true,
-                List.of());
-    }
-
-    /** Table outside of the publication. */
-    static Table unpublished(String name, boolean owned, String... identityColumns) {
-        return new Table(
-                name,
-                'r',
-                false,
-                'd',
-                List.of(identityColumns),
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
+                rejection,
                 false,
                 false,
                 true,
                 true,
                 owned,
+                published,
+                IdentityAdvice.NONE);
+    }
+
+    /** Asks the guard about a table in a publication that sends no generated columns. */
+    static Optional<RejectedWrites> rejection(
+            String name,
+            char identity,
+            List<String> key,
+            List<String> listed,
+            List<String> filtered,
+            List<String> generated) {
+        TableName table = TableName.parse(name);
+        Relation.Identity kind = Stream.of(Relation.Identity.values())
+                .filter(one -> Character.toLowerCase(one.name().charAt(0)) == identity)
+                .findFirst()
+                .orElseThrow();
+        return IdentityGuard.rejection(new TableIdentity(
+                table,
+                true,
+                true,
+                kind,
+                identity == 'f' ? List.of() : key,
+                key,
                 false,
-                List.of());
+                new TableIdentity.Generated(generated, List.of()),
+                List.of(new TableIdentity.Entry("penstock", true, true, false, table, listed, filtered, ""))));
     }
 
     static Slot slotOf(String reader) {

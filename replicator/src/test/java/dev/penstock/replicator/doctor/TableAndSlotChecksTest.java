@@ -9,6 +9,7 @@ import dev.penstock.replicator.doctor.DatabaseState.Role;
 import dev.penstock.replicator.doctor.DatabaseState.Slot;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.replicator.doctor.Finding.Status;
+import dev.penstock.storage.model.IdentityAdvice;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,6 +59,7 @@ class TableAndSlotChecksTest {
         only(HealthyDatabase.unpublished("public.orders", true));
 
         // then
+        assertThat(made.of(Check.PUBLICATION).fix().sql()).isEmpty();
         assertThat(made.of(Check.PUBLICATION).fix().safe()).isFalse();
         assertThat(made.of(Check.TABLES).status()).isEqualTo(Status.FAIL);
         assertThat(made.of(Check.TABLES).fix().sql())
@@ -154,8 +156,8 @@ class TableAndSlotChecksTest {
                 .containsExactly(
                         "FAIL no ordinary or partitioned tables: public.orders",
                         "FAIL unlogged: x.fast",
-                        "FAIL the column list of x.list leaves out tenant of its replica identity",
-                        "FAIL the row filter of x.rows asks for region, not of its replica identity",
+                        "FAIL x.list cannot be updated, because it is in publication 'penstock' with a column list that leaves out id of its replica identity",
+                        "FAIL x.rows cannot be updated, because it is in publication 'penstock' with a row filter on region, which its replica identity lacks",
                         "WARN row-level security holds for role 'app': x.rls",
                         "WARN others inherit from x.parent");
     }
@@ -186,7 +188,7 @@ class TableAndSlotChecksTest {
             String name,
             char kind,
             boolean unlogged,
-            List<String> outsideList,
+            List<String> listed,
             List<String> filtered,
             boolean rowSecurity,
             boolean children) {
@@ -195,18 +197,16 @@ class TableAndSlotChecksTest {
                 kind,
                 unlogged,
                 'd',
-                List.of("id"),
                 false,
                 List.of(),
-                outsideList,
-                filtered,
+                HealthyDatabase.rejection(name, 'd', List.of("id"), listed, filtered, List.of()),
                 children,
                 rowSecurity,
                 true,
                 true,
                 true,
                 true,
-                List.of());
+                IdentityAdvice.NONE);
     }
 
     @Test
@@ -216,18 +216,16 @@ class TableAndSlotChecksTest {
                 'r',
                 false,
                 'd',
-                List.of("id"),
                 true,
                 List.of("total"),
-                List.of(),
-                List.of(),
+                Optional.empty(),
                 false,
                 false,
                 true,
                 true,
                 true,
                 true,
-                List.of()));
+                IdentityAdvice.NONE));
         assertThat(made.of(Check.TABLES).found()).contains("public.orders.total");
         assertThat(made.of(Check.TABLES).fix().sql())
                 .containsExactly("ALTER PUBLICATION \"penstock\" SET (publish_generated_columns = stored)");
@@ -244,24 +242,22 @@ class TableAndSlotChecksTest {
                 'r',
                 false,
                 'f',
-                List.of("id", "total"),
                 false,
                 List.of("total"),
-                List.of("total"),
-                List.of(),
+                HealthyDatabase.rejection("public.orders", 'f', List.of("id"), List.of(), List.of(), List.of("total")),
                 false,
                 false,
                 true,
                 true,
                 true,
                 false,
-                List.of()));
+                IdentityAdvice.NONE));
 
         assertThat(made.findings())
-                .anySatisfy(finding -> assertThat(finding.status() + " " + finding.found())
-                        .isEqualTo(
-                                "FAIL the replica identity of public.orders has generated columns, which are not sent:"
-                                        + " total"));
+                .anySatisfy(
+                        finding -> assertThat(finding.status() + " " + finding.found())
+                                .isEqualTo(
+                                        "FAIL public.orders cannot be updated, because it is in publication 'penstock' without the generated columns of its replica identity (total)"));
         // and: no fix publishes the table
         assertThat(made.of(Check.PUBLICATION).fix().safe()).isFalse();
     }
@@ -273,18 +269,16 @@ class TableAndSlotChecksTest {
                 'r',
                 false,
                 'd',
-                List.of("id"),
                 false,
                 List.of(),
-                List.of(),
-                List.of(),
+                Optional.empty(),
                 false,
                 false,
                 false,
                 false,
                 true,
                 true,
-                List.of()));
+                IdentityAdvice.NONE));
         made.target =
                 new Target("db.example", "app", "penstock", "penstock", List.of(), "", 15_000, SettingValues.NONE);
         Finding finding = made.of(Check.SELECT_PRIVILEGE);

@@ -345,8 +345,8 @@ class BackfillIT extends PostgresTestBase {
             delimiter = '|',
             value = {
                 "keyless | '' | has no primary key",
-                "whole | '' | USING INDEX one that is unique and never null",
-                "elsewhere | '' | ALTER PUBLICATION \"penstock\" ADD TABLE",
+                "whole | '' | ADD PRIMARY KEY",
+                "elsewhere | '' | sources add-table SOURCE x.elsewhere",
                 "root | '' | start a backfill of each",
                 "gone | '' | does not exist",
                 "numbers | '' | is no table",

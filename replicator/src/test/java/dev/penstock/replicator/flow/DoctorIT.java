@@ -299,8 +299,8 @@ class DoctorIT {
         // then
         assertThat(found(Doctor.examine(source.config()), Check.TABLES))
                 .containsExactly(
-                        "FAIL the column list of x.l leaves out id of its replica identity",
-                        "FAIL the row filter of x.f asks for a, not of its replica identity");
+                        "FAIL x.f cannot be updated, because it is in publication 'penstock' with a row filter on a, which its replica identity lacks",
+                        "FAIL x.l cannot be updated, because it is in publication 'penstock' with a column list that leaves out id of its replica identity");
     }
 
     @Test

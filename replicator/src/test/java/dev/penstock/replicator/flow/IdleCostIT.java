@@ -44,9 +44,29 @@ class IdleCostIT extends PostgresTestBase {
     }
 
     @Test
-    void shouldNoticeEachChangeOfWhatIsNotPublished() throws Exception {
+    void shouldNoticeEachChangeOfTheIdentityOfAnUnloggedTable() throws Exception {
         source.sql(
-                "create publication penstock", "create table t (id int not null)", "create unique index i on t (id)");
+                "create publication penstock for all tables",
+                "create unlogged table t (id int not null)",
+                "create unique index i on t (id)");
+        try (SourceProbe probe = new PgServer(Replicator.settings(source.config(), 1)).probe()) {
+            for (String change : List.of(
+                    "alter table t replica identity using index i",
+                    "drop index i",
+                    "alter table t replica identity default; alter table t add primary key (id)",
+                    "alter table t drop constraint t_pkey")) {
+                Coverage before = check(probe);
+
+                source.sql(change);
+
+                assertThat(check(probe)).as(change).isNotEqualTo(before);
+            }
+        }
+    }
+
+    @Test
+    void shouldNoticeEachChangeOfWhatIsNotPublished() throws Exception {
+        source.sql("create publication penstock", "create table t (id int not null)");
         PgServer server = new PgServer(Replicator.settings(source.config(), 1));
         try (SourceProbe probe = server.probe()) {
             assertThat(probe.coverage(Set.of(), List.of()).uncovered()).isEmpty();
@@ -57,10 +77,6 @@ class IdleCostIT extends PostgresTestBase {
                     "alter view w set schema public",
                     "create unlogged table u ()",
                     "drop table u",
-                    "alter table t replica identity using index i",
-                    "drop index i",
-                    "alter table t replica identity default; alter table t add primary key (id)",
-                    "alter table t drop constraint t_pkey",
                     "alter schema public rename to y",
                     "alter publication penstock set (publish = 'insert')")) {
                 Coverage before = check(probe);

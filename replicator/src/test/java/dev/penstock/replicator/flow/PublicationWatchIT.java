@@ -61,9 +61,7 @@ class PublicationWatchIT extends PostgresTestBase {
                 "14 | create table u(a int, b int) partition by list (a); create table \"u 1\" partition of u default | u | x.u 1 | has no",
                 "15 | create table u(a int primary key, b int) | u (b) where (a > 0) | x.u | leaves out a",
                 "15 | create table u(a int primary key, b int) | u where (b > 0) | x.u | row filter on b",
-                "15 | create table u(a int primary key, b int) | u (a, b) where (b > 0) | x.u | row filter on b",
                 "15 | create table u(a int primary key, b int); alter table u replica identity full | u (a, b) | x.u | does not allow",
-                "15 | create table u(a int, b int); alter table u replica identity full | u (a) | x.u | does not allow",
                 "18 | create table u(a int, b int, g int generated always as (a) stored) | u | x.u | has no replica identity",
                 "18 | create table u(a int, b int, g int generated always as (a) stored primary key) | u | x.u | generated columns",
                 "18 | create table u(a int primary key, b int, g int generated always as (a) stored); alter table u replica identity full | u | x.u | generated columns"
@@ -89,6 +87,26 @@ class PublicationWatchIT extends PostgresTestBase {
         // and: its statement helps
         source.sql(detail.substring(detail.lastIndexOf(": ") + 2), "update u set b = 2", "delete from u");
         assertThat(refreshed(replicator).detail().whole()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "create table u(a int primary key, b int) | u (a, b) where (b > 0) | remove the row filter",
+                "create table u(a int, b int); alter table u replica identity full | u (a) | give it a primary key"
+            })
+    void shouldPrintNoStatementThatRemovesAColumnList(String migration, String published, String advice)
+            throws SQLException {
+        source.needs(15, "column lists");
+        source.sql(migration);
+
+        Replicator replicator = source.publish("for table " + published);
+
+        assertThat(refreshed(replicator).detail().whole())
+                .startsWith("Postgres refuses the application's UPDATEs and DELETEs of x.u,")
+                .contains(advice)
+                .doesNotContain("ALTER");
     }
 
     @Test
@@ -118,7 +136,7 @@ class PublicationWatchIT extends PostgresTestBase {
         assertThat(refreshed(replicator).coverage().publication().unpublished())
                 .isEqualTo(Map.of(
                         "x.plain", new Unpublished(Kind.TABLE, ""),
-                        "x.keyless", new Unpublished(Kind.WITHOUT_IDENTITY, ""),
+                        "x.keyless", new Unpublished(Kind.TABLE, ""),
                         "x.scratch", new Unpublished(Kind.UNLOGGED, ""),
                         "x.v", new Unpublished(Kind.NO_TABLE, ""),
                         "x.r", new Unpublished(Kind.BY_PARTITIONS, "")));

@@ -124,7 +124,7 @@ class SourcePreflightIT extends PostgresTestBase {
 
     @Test
     void shouldNameWhatThePublicationLacks() throws SQLException {
-        only(SourcePreflight.examine(source.config()).problems(), "publication_missing", "run CREATE PUBLICATION");
+        only(SourcePreflight.examine(source.config()).problems(), "publication_missing", "name tables with --table");
         only(
                 SourcePreflight.examine(source.config("x.t")).problems(),
                 "publication_missing",

@@ -2,8 +2,10 @@ package dev.penstock.storage.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the catalog of Postgres says about a publication, as far as it explains why a table, a column or an action is not
@@ -16,6 +18,7 @@ import java.util.stream.Collectors;
  * @param listed the names and patterns that create a publication of the same tables
  * @param laterColumns by table, the columns that its list leaves out and that are newer than the list
  * @param unlogged the tables that the publication or the source's patterns would cover if they were logged
+ * @param identities what the guard says about the tables
  */
 public record PublicationFacts(
         String name,
@@ -26,8 +29,8 @@ public record PublicationFacts(
         List<String> listed,
         Map<String, List<String>> laterColumns,
         List<Unlogged> unlogged,
-        DatabaseLocale locale) {
-
+        DatabaseLocale locale,
+        ReplicaIdentities identities) {
     public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
 
     public PublicationFacts {
@@ -45,11 +48,17 @@ public record PublicationFacts(
             List<String> leftOut,
             Map<String, Table> tables,
             Map<String, Unpublished> unpublished) {
-        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of(), List.of(), DatabaseLocale.PLAIN);
+        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of(), List.of(), DatabaseLocale.PLAIN, ReplicaIdentities.UNKNOWN);
     }
 
     public PublicationFacts withUnlogged(List<Unlogged> found) {
-        return new PublicationFacts(name, allTables, leftOut, tables, unpublished, listed, laterColumns, found, locale);
+        return new PublicationFacts(
+                name, allTables, leftOut, tables, unpublished, listed, laterColumns, found, locale, identities);
+    }
+
+    public PublicationFacts withIdentities(ReplicaIdentities found) {
+        return new PublicationFacts(
+                name, allTables, leftOut, tables, unpublished, listed, laterColumns, unlogged, locale, found);
     }
 
     /** True if a column list or a row filter keeps values out. */
@@ -86,8 +95,11 @@ public record PublicationFacts(
         }
     }
 
-    /** @param ancestors the partitioned tables above a partition, from its parent on */
-    public record Unlogged(TableName table, List<TableName> ancestors) {
+    /**
+     * @param ancestors the partitioned tables above a partition, from its parent on
+     * @param rejection present if Postgres would reject its writes once it is logged, and thus published
+     */
+    public record Unlogged(TableName table, List<TableName> ancestors, Optional<RejectedWrites> rejection) {
         public Unlogged {
             ancestors = List.copyOf(ancestors);
         }
@@ -97,8 +109,28 @@ public record PublicationFacts(
             return test.test(table) || ancestors.stream().anyMatch(test);
         }
 
-        public String cure() {
-            return "ALTER TABLE " + table.sql() + " SET LOGGED";
+        /** Returns the statements that make it logged; none if no statement keeps it writable. */
+        public List<String> cure() {
+            List<String> first = rejection.map(RejectedWrites::cure).orElse(List.of());
+            return rejection.isPresent() && first.isEmpty()
+                    ? List.of()
+                    : Stream.concat(first.stream(), Stream.of("ALTER TABLE " + table.sql() + " SET LOGGED"))
+                            .toList();
+        }
+
+        /** Returns why there is no {@link #cure}, or an empty text if there is one. */
+        public String obstacle() {
+            return rejection
+                    .filter(one -> one.cure().isEmpty())
+                    .map(one -> "Once it is logged, " + one.obstacle())
+                    .orElse("");
+        }
+
+        /** Returns the cure or the obstacle, as the end of a sentence such as "If you need its changes, ". */
+        public String advice() {
+            return cure().isEmpty()
+                    ? "make " + table.text() + " logged later. " + obstacle()
+                    : "run `" + String.join("; ", cure()) + "`";
         }
     }
 
@@ -108,8 +140,7 @@ public record PublicationFacts(
     /** Why a relation has no events under its name, and what publishing it would take. */
     public enum Kind {
         TABLE,
-        /** Postgres would refuse its updates and deletes once it is published. */
-        WITHOUT_IDENTITY,
+
         UNLOGGED,
         /** A view or a foreign table. */
         NO_TABLE,
@@ -124,6 +155,21 @@ public record PublicationFacts(
         return "ALTER PUBLICATION " + TableName.quoted(name);
     }
 
+    /** Returns the statement that publishes all actions; none if Postgres would then reject the writes of a table. */
+    public List<String> publishAll() {
+        return identities.rejectedWithAllActions().isPresent()
+                ? List.of()
+                : List.of(alter() + " SET (publish = 'insert, update, delete, truncate')");
+    }
+
+    /** Returns why there is no statement to {@link #publishAll}, or an empty text if there is one. */
+    public String obstacleToAllActions() {
+        return identities
+                .rejectedWithAllActions()
+                .map(one -> "With all actions, " + one.obstacle())
+                .orElse("");
+    }
+
     /**
      * Statements that replace a table's column list, and keep its row filter. They are one transaction, so that no change
      * is lost between them.
@@ -136,13 +182,19 @@ public record PublicationFacts(
 
     /** The statements of {@link #setColumnList}, which must run in one transaction. */
     public List<String> columnListStatements(String table, List<String> columns) {
-        String only = "ONLY " + TableName.parse(table).sql();
         Table known = tables.get(table);
+        return columnListStatements(name, TableName.parse(table), columns, known == null ? "" : known.rowFilter());
+    }
+
+    /** Returns the same for any publication. */
+    public static List<String> columnListStatements(
+            String publication, TableName table, List<String> columns, String rowFilter) {
+        String alter = "ALTER PUBLICATION " + TableName.quoted(publication);
         String list = columns.stream().map(TableName::quoted).collect(Collectors.joining(", "));
         return List.of(
-                alter() + " DROP TABLE " + only,
-                alter() + " ADD TABLE " + only
+                alter + " DROP TABLE ONLY " + table.sql(),
+                alter + " ADD TABLE ONLY " + table.sql()
                         + (columns.isEmpty() ? "" : " (" + list + ")")
-                        + (known == null || known.rowFilter().isEmpty() ? "" : " WHERE (" + known.rowFilter() + ")"));
+                        + (rowFilter.isEmpty() ? "" : " WHERE (" + rowFilter + ")"));
     }
 }

@@ -67,7 +67,10 @@ public final class DemoDatabase {
                 prepareRole(connection, statement, password);
                 if (!exists(connection, "select 1 from pg_publication where pubname = ?", names.publication())) {
                     statement.execute(
-                            "create publication " + names.publication() + " for table " + String.join(", ", tables));
+                            "create publication " + names.publication() + " for table " + String.join(", ", tables)
+                                    + (connection.getMetaData().getDatabaseMajorVersion() >= 18
+                                            ? " with (publish_generated_columns = stored)"
+                                            : ""));
                 }
             }
             return missing;

@@ -79,11 +79,7 @@ public final class Failures {
             return failure.exitCode();
         }
         if (e instanceof PenstockException refusal) {
-            String request = refusal.requestId().isEmpty() ? "" : " (request " + refusal.requestId() + ")";
-            // The lines after the first show an expression with its fault: nothing is to stand behind them.
-            String[] lines = refusal.detail().split("\n", 2);
-            String more = lines.length > 1 ? "\n" + lines[1] : "";
-            print(err, lines[0] + " [" + refusal.code() + "]" + request + more, remedyOf(refusal));
+            print(err, text(refusal), remedyOf(refusal));
             return exitCodeOf(refusal);
         }
         if (e instanceof Secret.Unreadable unreadable) {
@@ -93,6 +89,13 @@ public final class Failures {
         err.println("penstock: this should not have happened; please report it with what follows");
         e.printStackTrace(err);
         return ExitCode.FAILURE;
+    }
+
+    static String text(PenstockException refusal) {
+        String request = refusal.requestId().isEmpty() ? "" : " (request " + refusal.requestId() + ")";
+        // The lines after the first show an expression with its fault: nothing is to stand behind them.
+        String[] lines = refusal.detail().split("\n", 2);
+        return lines[0] + " [" + refusal.code() + "]" + request + (lines.length > 1 ? "\n" + lines[1] : "");
     }
 
     /** @param message one problem per line */

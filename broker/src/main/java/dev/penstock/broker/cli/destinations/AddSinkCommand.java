@@ -125,7 +125,8 @@ final class AddSinkCommand extends ParentCommand {
                 require(tested);
                 SinkTables.warn(session, tested);
             }
-            SinkTables.show(session, sinks.create(backfill.applyTo(group), type.name(), given));
+            SinkTables.show(
+                    session, newGroup.create(session, () -> sinks.create(backfill.applyTo(group), type.name(), given)));
             return ExitCode.OK;
         }
 

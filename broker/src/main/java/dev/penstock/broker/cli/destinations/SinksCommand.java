@@ -5,6 +5,7 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.OldValuesOption;
 import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
@@ -75,9 +76,12 @@ public final class SinksCommand extends ParentCommand {
         @Mixin
         private final ConfirmOption confirm = new ConfirmOption();
 
+        @Mixin
+        private final OldValuesOption oldValues = new OldValuesOption();
+
         @Override
         public void run() {
-            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, name);
+            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, oldValues, name);
             Map<String, @Nullable Object> changes = changes();
             if (changes.isEmpty()) {
                 throw new CommandFailed(

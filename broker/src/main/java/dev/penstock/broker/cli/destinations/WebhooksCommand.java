@@ -5,6 +5,7 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.OldValuesOption;
 import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
@@ -100,8 +101,12 @@ public final class WebhooksCommand extends ParentCommand {
             GroupSpec group = newGroup.of(webhook, session)
                     .with(transform.withFormat(endpoint.formatOfTransform()).with(settings, Transform::none));
             group = ordering.applyTo(group).with(endpoint.generated.update());
-            group = backfill.applyTo(group);
-            show(session, session.client().webhooks().create(group, endpoint.settings(url)));
+            GroupSpec whole = backfill.applyTo(group);
+            // Standard input can be read only once.
+            Webhooks.Settings given = endpoint.settings(url);
+            show(
+                    session,
+                    newGroup.create(session, () -> session.client().webhooks().create(whole, given)));
             session.err().println("next: penstock webhooks test " + webhook);
         }
     }
@@ -146,6 +151,9 @@ public final class WebhooksCommand extends ParentCommand {
         @Mixin
         private final ConfirmOption confirm = new ConfirmOption();
 
+        @Mixin
+        private final OldValuesOption oldValues = new OldValuesOption();
+
         @Override
         public void run() {
             endpoint.formatOfTransform().ifPresent(format -> {
@@ -163,7 +171,7 @@ public final class WebhooksCommand extends ParentCommand {
             if (url == null && session.urlIsOfNoNode()) {
                 throw new CommandFailed(ExitCode.USAGE, "no node of Penstock responds at --url", WHICH_URL);
             }
-            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, name);
+            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, oldValues, name);
             Map<String, Object> further = filter.addTo(generated).toJson();
             show(
                     session,

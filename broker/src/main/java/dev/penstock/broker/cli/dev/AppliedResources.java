@@ -23,6 +23,7 @@ public final class AppliedResources {
     private final Consumer<String> say;
     private final Notices problems;
     private final Notices notes;
+    private final DeclaredOldValues oldValues;
 
     /** What was removed from the file during this run or is left out, as a plan names it. Other resources were made by hand, and are never deleted. */
     private final Set<String> removed = new HashSet<>();
@@ -36,12 +37,14 @@ public final class AppliedResources {
     public AppliedResources(PenstockClient client, Consumer<String> say) {
         this.client = client;
         this.say = say;
+        this.oldValues = new DeclaredOldValues(client, say);
         this.problems = new Notices(line -> say.accept("not applied yet: " + line));
         this.notes = new Notices(line -> say.accept("note: " + line));
     }
 
     public void want(Declared declared) {
         notes.show(declared.notes());
+        oldValues.want(declared);
         wanted.forEach(one -> removed.add(one.kindAndName()));
         // An earlier run on the same data directory may have created them.
         declared.leftOut().stream().filter(one -> !one.startsWith("key ")).forEach(removed::add);
@@ -60,6 +63,7 @@ public final class AppliedResources {
 
     /** Applies all resources, or fails with their problems. */
     public void require() throws DevException {
+        oldValues.attempt();
         List<String> refused = isComplete ? List.of() : apply();
         if (!refused.isEmpty()) {
             throw new DevException("the resource file cannot be applied:\n" + String.join("\n", refused));
@@ -68,6 +72,7 @@ public final class AppliedResources {
 
     /** Applies what is left and can be applied, and says what cannot. */
     public void attempt() {
+        oldValues.attempt();
         if (!isComplete) {
             problems.show(apply());
         }

@@ -53,6 +53,10 @@ public record Declared(List<Resource> resources, List<String> leftOut, List<Stri
         return source().map(source -> texts(source.path("tables"))).orElse(List.of());
     }
 
+    List<String> oldValues() {
+        return source().map(source -> texts(source.path("old_values"))).orElse(List.of());
+    }
+
     /** Returns the name that the publication has in production. */
     String publication() {
         return source().map(source -> source.path("publication").textValue()).orElse("penstock");
@@ -69,7 +73,7 @@ public record Declared(List<Resource> resources, List<String> leftOut, List<Stri
     Map<String, Object> settings() {
         Map<String, Object> settings = new TreeMap<>(Map.of("numeric", "string", "bigint", "safe", "whole_rows", true));
         source().ifPresent(source -> source.forEachEntry(settings::put));
-        settings.keySet().removeAll(Set.of("name", "url", "publication", "tables", "excluded_columns"));
+        settings.keySet().removeAll(Set.of("name", "url", "publication", "tables", "excluded_columns", "old_values"));
         return settings;
     }
 

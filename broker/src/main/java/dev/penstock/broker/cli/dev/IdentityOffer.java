@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.dev;
 
+import dev.penstock.client.Databases;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import java.io.IOException;
@@ -33,9 +34,7 @@ final class IdentityOffer {
         boolean agrees = typed().lines().anyMatch(line -> line.strip().matches("(?i)y(es)?"));
         if (!tables.equals(offered)) {
             offered = tables;
-            say.accept("To give " + String.join(", ", tables)
-                    + " REPLICA IDENTITY FULL in this database, type y and press Enter."
-                    + " Add the SQL to your migrations too, because production refuses the same.");
+            offer(tables);
         } else if (agrees) {
             try {
                 client.sources()
@@ -46,6 +45,17 @@ final class IdentityOffer {
             } catch (PenstockException e) {
                 say.accept("not run: " + e.detail());
             }
+        }
+    }
+
+    private void offer(List<String> tables) {
+        try {
+            Databases.FullIdentity step = client.sources().databases().setFullIdentity(source, tables, null, true);
+            say.accept("To give " + String.join(", ", tables)
+                    + " REPLICA IDENTITY FULL in this database, type y and press Enter. " + step.cost()
+                    + " Add the tables to old_values of the file's source too, so that production gets the same.");
+        } catch (PenstockException e) {
+            say.accept("no old values yet: " + e.detail());
         }
     }
 

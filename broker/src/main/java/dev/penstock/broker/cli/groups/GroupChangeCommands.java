@@ -4,6 +4,7 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.OldValuesOption;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.streams.TransformOptions;
@@ -98,9 +99,12 @@ final class GroupChangeCommands {
         @Mixin
         private final ConfirmOption confirm = new ConfirmOption();
 
+        @Mixin
+        private final OldValuesOption oldValues = new OldValuesOption();
+
         @Override
         public void run() {
-            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, group);
+            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, oldValues, group);
             GroupUpdate update = filter.addTo(
                     transform.with(settings, () -> reviewed.present().transform()));
             if (update.isNone()) {

@@ -106,7 +106,8 @@ public final class GroupsCommand extends ParentCommand {
         @Override
         public void run() {
             PenstockClient client = session.client();
-            GroupInfo created = client.createGroup(spec());
+            GroupSpec spec = spec();
+            GroupInfo created = newGroup.create(session, () -> client.createGroup(spec));
             if (session.isJson()) {
                 session.out().println(created);
             } else {

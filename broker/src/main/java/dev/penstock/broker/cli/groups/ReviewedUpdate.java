@@ -6,6 +6,7 @@ import dev.penstock.base.settings.MergePatch;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.OldValuesOption;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.client.GroupInfo;
 import java.util.List;
@@ -19,10 +20,12 @@ public final class ReviewedUpdate {
 
     private final Session session;
     private final ConfirmOption confirm;
+    private final OldValuesOption oldValues;
     private final String name;
     private @Nullable GroupInfo present;
 
-    public ReviewedUpdate(Session session, ConfirmOption confirm, String name) {
+    public ReviewedUpdate(Session session, ConfirmOption confirm, OldValuesOption oldValues, String name) {
+        this.oldValues = oldValues;
         this.session = session;
         this.confirm = confirm;
         this.name = name;
@@ -36,8 +39,9 @@ public final class ReviewedUpdate {
         return present;
     }
 
-    /** Sends the request that has these members. If it shows more to the consumer, a person is asked first. */
-    public <T> T send(Map<String, ? extends @Nullable Object> members, Supplier<T> request) {
+    /** Sends the request that has these members. If it shows more to the consumer, a person is asked first. Old values that it needs are offered. */
+    public <T> T send(Map<String, ? extends @Nullable Object> members, Supplier<T> update) {
+        Supplier<T> request = () -> oldValues.send(session, () -> present().stream(), update);
         List<String> replaced =
                 Stream.of("filter", "transform").filter(members::containsKey).toList();
         if (replaced.isEmpty()) {

@@ -4,16 +4,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.OldValuesOption;
 import dev.penstock.broker.features.resources.ResourceSchema;
-import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -54,22 +56,6 @@ public final class ResourceCommands {
 
         @Option(names = "--prune", description = "Delete the resources that the file does not have.")
         boolean prune;
-
-        /** Fails with all problems of the file. Those that need no cluster are reported even without one. */
-        ObjectNode plan(ResourceFile file) {
-            ObjectNode plan;
-            try {
-                PenstockClient client = session.client();
-                // This fails within seconds if there is no node or no leader, whereas a plan would wait for a minute.
-                client.json("/v1/groups?limit=1");
-                plan = client.resources().plan(file.document(), prune);
-            } catch (PenstockException | CommandFailed noPlan) {
-                file.requireValid();
-                throw noPlan;
-            }
-            file.requireValid(plan);
-            return plan;
-        }
     }
 
     @Command(
@@ -83,9 +69,15 @@ public final class ResourceCommands {
         @Override
         public Integer call() {
             ResourceFile file = ResourceFile.read(path, session.cli().environment());
-            ObjectNode plan = plan(file);
-            new PlanOutput(session, file).print(plan, "planned");
-            return detailed && !plan.path("changes").isEmpty() ? ExitCode.CHANGES : ExitCode.OK;
+            FilePlan plan = FilePlan.of(session, file, prune);
+            PrintWriter out = session.isJson() ? session.err() : session.out();
+            OldValuesOption.show(out, plan.steps());
+            OldValuesOption.requireOwner(plan.steps(), plan.refusal());
+            if (!plan.steps().isEmpty()) {
+                out.println("Apply asks before this step, and a script confirms it with --old-values.");
+            }
+            new PlanOutput(session, file).print(plan.response(), "planned");
+            return detailed && !plan.response().path("changes").isEmpty() ? ExitCode.CHANGES : ExitCode.OK;
         }
     }
 
@@ -100,20 +92,49 @@ public final class ResourceCommands {
                         "Allow changes for which a group is deleted and created again, so that it loses its position.")
         private boolean allowReplace;
 
+        @Mixin
+        private final OldValuesOption oldValues = new OldValuesOption();
+
         @Override
         public void run() {
             ResourceFile file = ResourceFile.read(path, session.cli().environment());
-            ObjectNode plan = plan(file);
+            FilePlan plan = FilePlan.of(session, file, prune);
+            try {
+                apply(file, plan);
+            } catch (PenstockException refusal) {
+                if (!refusal.code().equals("RISK_NOT_ACCEPTED")) {
+                    throw refusal;
+                }
+                // A plan cannot see what a consumer needs of a source or a table that the same file adds.
+                FilePlan rest = restOf(file, refusal);
+                if (rest.steps().isEmpty()) {
+                    throw refusal;
+                }
+                session.err().println("A part of the file is applied, and the rest needs one more step.");
+                apply(file, rest);
+            }
+        }
+
+        private FilePlan restOf(ResourceFile file, PenstockException refusal) {
+            try {
+                FilePlan rest = FilePlan.of(session, file, prune);
+                return new FilePlan(rest.response(), rest.steps(), refusal.detail());
+            } catch (CommandFailed otherProblems) {
+                throw refusal;
+            }
+        }
+
+        private void apply(ResourceFile file, FilePlan plan) {
             PlanOutput output = new PlanOutput(session, file);
-            if (!allowReplace
-                    && plan.path("changes")
-                            .valueStream()
-                            .anyMatch(change -> change.path("action").asText().equals("replace"))) {
-                output.print(plan, "planned");
+            if (!allowReplace && plan.replaces()) {
+                output.print(plan.response(), "planned");
                 throw new CommandFailed(
                         ExitCode.CONFLICT,
                         "nothing was changed, because a replaced group would lose its position",
                         "give the changed group another name, or repeat this with --allow-replace");
+            }
+            if (!plan.steps().isEmpty()) {
+                oldValues.take(session, plan.steps(), plan.refusal());
             }
             output.print(session.client().resources().apply(file.document(), prune, allowReplace), "applied");
         }

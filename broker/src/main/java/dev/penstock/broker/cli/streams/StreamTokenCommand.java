@@ -2,6 +2,7 @@ package dev.penstock.broker.cli.streams;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.OldValuesOption;
 import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.StreamTokens;
@@ -44,16 +45,20 @@ final class StreamTokenCommand extends ClientCommand implements Runnable {
     @Mixin
     private final SettingOptions accept = SettingOptions.withoutDefaults(List.of(AcceptedRisks.SETTING));
 
+    @Mixin
+    private final OldValuesOption oldValues = new OldValuesOption();
+
     @Override
     public void run() {
         GroupSpec filter = events.narrow(GroupSpec.named("token").with(accept.update()));
-        StreamTokens.Issued issued = session.client()
-                .streamTokens()
-                .create(
-                        stream.isEmpty() ? TailCommand.onlyOne(session.client().streams(), "STREAM") : stream,
-                        where == null ? filter : filter.matching(where),
-                        transform.over(Transform.none()),
-                        life);
+        String source = stream.isEmpty() ? TailCommand.onlyOne(session.client().streams(), "STREAM") : stream;
+        Transform shape = transform.over(Transform.none());
+        StreamTokens.Issued issued = oldValues.send(
+                session,
+                () -> source,
+                () -> session.client()
+                        .streamTokens()
+                        .create(source, where == null ? filter : filter.matching(where), shape, life));
         session.warn(issued.warnings());
         String json = JsonNodeFactory.instance
                 .objectNode()

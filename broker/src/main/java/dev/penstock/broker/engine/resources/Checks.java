@@ -25,6 +25,12 @@ public interface Checks {
         return find(kind, name).filter(resource -> !resource.key().isEmpty()).isPresent();
     }
 
+    /** Notes the statements with which the plan changes replica identities in a source's database, before it writes any consumer. */
+    void expectOldValues(String source, List<String> statements);
+
+    /** Returns whether the plan, or the step that its caller takes first, runs all these statements. */
+    boolean getsOldValues(String source, List<String> statements);
+
     /** Runs a slow preparation unless another resource of the plan has run one with this key. */
     void once(String key, Runnable preparation);
 }

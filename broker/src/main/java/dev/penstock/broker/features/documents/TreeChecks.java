@@ -5,14 +5,15 @@ import static dev.penstock.broker.features.documents.DocumentFinding.failure;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.broker.features.documents.DocumentFinding.Check;
 import dev.penstock.broker.features.documents.DocumentFinding.Status;
-import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.feed.RelatedTable;
 import dev.penstock.replicator.feed.RelatedTable.Column;
 import dev.penstock.replicator.feed.RelatedTable.Index;
 import dev.penstock.replicator.feed.RelatedTable.Leaf;
+import dev.penstock.replicator.identity.IdentityGuard;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.RejectedWrites;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,8 +57,8 @@ final class TreeChecks {
             findings.add(failure(
                     Check.PUBLICATION,
                     "the publication leaves out " + String.join(" and ", publication.leftOut()) + ", so the "
-                            + root.noun() + " would miss changes",
-                    SqlText.publishAll(publication.name())));
+                            + root.noun() + " would miss changes" + further(publication.obstacleToAllActions()),
+                    publication.publishAll().toArray(String[]::new)));
         }
         for (TableName name : root.all().map(DocumentTree::table).distinct().toList()) {
             findings.addAll(catalog.apply(name)
@@ -67,6 +68,10 @@ final class TreeChecks {
         new SpellingCheck(catalog).of(root).forEach(findings::add);
         findings.sort(Comparator.comparing(DocumentFinding::status));
         return findings;
+    }
+
+    private static String further(String sentence) {
+        return sentence.isEmpty() ? "" : ". " + sentence;
     }
 
     private List<DocumentFinding> all() {
@@ -107,8 +112,8 @@ final class TreeChecks {
                 .map(one -> failure(
                         Check.TABLE,
                         "the partition " + one.table().text() + " of " + name + " is unlogged, so the " + root.noun()
-                                + " would miss its changes",
-                        one.cure()));
+                                + " would miss its changes" + further(one.obstacle()),
+                        one.cure().toArray(String[]::new)));
     }
 
     /** Returns the lists of columns by which rows are looked up: downward to build a document, and upward to find it, which no timer does. */
@@ -154,13 +159,15 @@ final class TreeChecks {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        // Postgres refuses the application's updates of a published table that has no replica identity.
+        Optional<RejectedWrites> incurable =
+                table.rejections().stream().filter(one -> one.cure().isEmpty()).findFirst();
         List<String> sql = Stream.concat(
-                        missing.stream()
-                                .filter(leaf -> leaf.identity().isEmpty())
-                                .map(TreeChecks::fullIdentity),
+                        table.rejections().stream()
+                                .flatMap(one -> one.cure().stream())
+                                .distinct(),
                         Stream.of(publication.alter() + " ADD TABLE "
                                 + table.name().sql()))
+                .filter(_ -> incurable.isEmpty())
                 .toList();
         String subject = missing.size() < table.leaves().size()
                 ? "the partition " + missing.get(0).name().text() + " of "
@@ -168,7 +175,8 @@ final class TreeChecks {
         return Optional.of(new DocumentFinding(
                 Check.PUBLICATION,
                 Status.FAIL,
-                subject + name + " is not published, so the " + root.noun() + " would miss its changes",
+                subject + name + " is not published, so the " + root.noun() + " would miss its changes"
+                        + further(incurable.map(RejectedWrites::obstacle).orElse("")),
                 sql));
     }
 
@@ -187,6 +195,12 @@ final class TreeChecks {
                     Check.PUBLICATION,
                     "the generated column " + generated.get(0) + " of " + published + " is not published, so the "
                             + root.noun() + " cannot use it"));
+        }
+        if (!unlisted.isEmpty() && !facts.hasColumnList()) {
+            return Optional.of(failure(
+                    Check.PUBLICATION,
+                    "the source excludes " + Words.names(unlisted) + " of " + published + ", which the " + root.noun()
+                            + " need; penstock sources include-column ends that"));
         }
         if (!unlisted.isEmpty()) {
             List<String> wider = table.columnNames().stream()
@@ -296,19 +310,18 @@ final class TreeChecks {
                         sql));
     }
 
-    /** An index writes less WAL than FULL does, but Postgres takes it only if none of its columns can be null. */
+    /** An index writes less WAL than FULL does, but Postgres takes it only if none of its columns can be null. There may be no safe way. */
     private Stream<String> widerIdentity(Leaf leaf, List<String> needed) {
         List<String> columns = Stream.of(needed, table.key(), leaf.identity())
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
         if (leaf.identity().isEmpty()
+                || leaf.published()
+                        .filter(facts -> IdentityGuard.allowsIndex(facts, columns))
+                        .isEmpty()
                 || table.columns().stream().anyMatch(column -> column.nullable() && columns.contains(column.name()))) {
-            // With FULL and a column list, Postgres would refuse the updates of the application.
-            boolean hasColumnList = publishedAs(leaf)
-                    .filter(published -> facts(published).hasColumnList())
-                    .isPresent();
-            return hasColumnList ? Stream.empty() : Stream.of(fullIdentity(leaf));
+            return leaf.published().stream().flatMap(facts -> IdentityGuard.toFull(facts).statements().stream());
         }
         String readable = leaf.name().table() + "_" + String.join("_", needed) + "_identity";
         String index = TableName.quoted(
@@ -319,10 +332,6 @@ final class TreeChecks {
                 "CREATE UNIQUE INDEX CONCURRENTLY " + index + " ON "
                         + leaf.name().sql() + inParentheses(columns),
                 "ALTER TABLE " + leaf.name().sql() + " REPLICA IDENTITY USING INDEX " + index);
-    }
-
-    private static String fullIdentity(Leaf leaf) {
-        return "ALTER TABLE " + leaf.name().sql() + " REPLICA IDENTITY FULL";
     }
 
     private static String inParentheses(List<String> columns) {

@@ -14,6 +14,7 @@ import dev.penstock.broker.features.groups.GroupRules;
 import dev.penstock.broker.features.groups.UnclaimedRules;
 import dev.penstock.broker.features.members.FitnessRules;
 import dev.penstock.broker.features.members.MemberRules;
+import dev.penstock.broker.features.sources.IdentityRules;
 import dev.penstock.broker.features.sources.SourceRules;
 import dev.penstock.broker.features.sources.UnloggedRules;
 import dev.penstock.broker.features.verification.VerificationRules;
@@ -33,6 +34,7 @@ public final class AlertRules {
         findings.addAll(FitnessRules.evaluate(view));
         findings.addAll(NodeRules.evaluate(view));
         findings.addAll(SourceRules.evaluate(view, state));
+        findings.addAll(IdentityRules.evaluate(state));
         findings.addAll(UnloggedRules.evaluate(state));
         findings.addAll(UnclaimedRules.evaluate(state));
         findings.addAll(DocumentRules.evaluate(view, state));

@@ -54,6 +54,11 @@ public record ClusterResources(
 
     /** @param ownKey the id of the request's key, which must not be pruned */
     public Plan plan(ObjectNode document, boolean prune, String ownKey) {
+        return plan(document, prune, ownKey, false);
+    }
+
+    /** @param assumesOldValues true to plan as if the tables had the old values that consumers need, as far as that is safe */
+    public Plan plan(ObjectNode document, boolean prune, String ownKey, boolean assumesOldValues) {
         Set<String> sources = document.path(Kind.SOURCE.section())
                 .valueStream()
                 .map(source -> source.path("name").asText())
@@ -69,7 +74,7 @@ public record ClusterResources(
         }
         List<Resource> compared = List.copyOf(present.values());
         Plan plan = Planner.plan(wanted, compared, prune);
-        return new PlanChecks(this::store, isConfiguredSource, hasMasterKey, reader.problems())
+        return new PlanChecks(this::store, isConfiguredSource, hasMasterKey, reader.problems(), assumesOldValues)
                 .check(plan, compared, ownKey);
     }
 

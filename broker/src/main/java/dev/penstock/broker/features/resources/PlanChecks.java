@@ -29,16 +29,23 @@ final class PlanChecks {
     private final List<Problem> problems;
     private final List<Problem> warnings = new ArrayList<>();
     private final Set<String> prepared = new HashSet<>();
+    private final Map<String, Set<String>> identityStatements = new HashMap<>();
+    private final boolean assumesOldValues;
 
     /** The resources that exist before the deletions, by their identity. */
     private final Map<String, Resource> resources = new HashMap<>();
 
-    /** @param known the problems that were found in the document */
+    /**
+     * @param known the problems that were found in the document
+     * @param assumesOldValues true if the caller gives consumers the old values that they need before it applies the plan
+     */
     PlanChecks(
             Function<Kind, ResourceStore> stores,
             Predicate<String> isConfiguredSource,
             boolean hasMasterKey,
-            List<Problem> known) {
+            List<Problem> known,
+            boolean assumesOldValues) {
+        this.assumesOldValues = assumesOldValues;
         this.stores = stores;
         this.isConfiguredSource = isConfiguredSource;
         this.hasMasterKey = hasMasterKey;
@@ -133,7 +140,7 @@ final class PlanChecks {
         @Override
         public void refuse(String member, Refused refusal) {
             Problem problem = resource.problem(member, String.valueOf(refusal.getMessage()));
-            problems.add(new Problem(problem.key(), problem.message(), refusal.hazards()));
+            problems.add(new Problem(problem.key(), problem.message(), refusal.hazards(), resource.text("stream")));
         }
 
         @Override
@@ -144,6 +151,18 @@ final class PlanChecks {
         @Override
         public Optional<Resource> find(Kind kind, String name) {
             return Optional.ofNullable(resources.get(Resource.identity(kind, name)));
+        }
+
+        @Override
+        public void expectOldValues(String source, List<String> statements) {
+            identityStatements.put(source, Set.copyOf(statements));
+        }
+
+        @Override
+        public boolean getsOldValues(String source, List<String> statements) {
+            return !statements.isEmpty()
+                    && (assumesOldValues
+                            || identityStatements.getOrDefault(source, Set.of()).containsAll(statements));
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.publication.ColumnList;
+import dev.penstock.replicator.postgres.publication.IdentityChange;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.setup.FixResult;
@@ -35,8 +36,14 @@ public interface Databases {
     /** Returns the columns of each published table, and throws as {@link #tables} does. */
     Map<String, List<ColumnFinder.Column>> columns(SourceConfig source);
 
-    /** Looks at the source's tables, and throws as {@link #tables} does. */
-    TableAlteration fullIdentity(SourceConfig source);
+    /** Returns what gives tables their old values, and throws as {@link #tables} does. */
+    IdentityChange fullIdentity(SourceConfig source, List<String> tables);
+
+    /** Returns what takes them away, apart from those of the remaining names and patterns. Throws as {@link #tables} does. */
+    IdentityChange defaultIdentity(SourceConfig source, List<String> tables, List<String> remaining);
+
+    /** Sets or takes back REPLICA IDENTITY FULL as the definition and the guard say. Throws as {@link #tables} does. */
+    FixResult keepIdentities(SourceConfig source, List<String> tables);
 
     /** Throws as {@link #tables} does. */
     TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns);

@@ -25,16 +25,20 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -175,6 +179,51 @@ public final class FilterCheck {
                                 List.of())))
                 .limit(FilterWarnings.MAX_WARNINGS)
                 .toList();
+    }
+
+    /** Returns the refusal of taking the old values from these tables, for each consumer that needs them and does not accept the risk. */
+    public List<Hazard> ofLostOldValues(String source, List<String> tables) {
+        Published now = sources.lastSeen(source);
+        Map<String, List<String>> oldValues = new HashMap<>(now.oldValues());
+        Set<TableName> asked = tables.stream().map(TableName::parse).collect(Collectors.toSet());
+        for (TableVersion table : migrations.newestVersions(source)) {
+            if (asked.contains(table.name())
+                    || table.ancestors().stream().anyMatch(one -> asked.contains(one.name()))) {
+                oldValues.put(table.name().text(), table.key());
+            }
+        }
+        Published after = new Published(
+                now.known(), now.columns(), oldValues, now.children(), now.facts(), now.documents(), now.wholeRows());
+        return migrations.consumersOf(source).stream()
+                .flatMap(group -> Warning.refused(
+                                warnings(group, source, after),
+                                AcceptedRisks.of(group.config()),
+                                warnings(group, source, now))
+                        .stream()
+                        .map(hazard -> Hazard.of(
+                                hazard.risk(),
+                                "the consumer " + group.name() + " needs the old values; without them, "
+                                        + hazard.cause(),
+                                "Change it first, or let it accept the risk with `penstock groups update "
+                                        + group.name() + " --accept "
+                                        + AcceptedRisks.option(
+                                                AcceptedRisks.of(group.config()), Stream.of(hazard.risk()))
+                                        + "`")))
+                .limit(FilterWarnings.MAX_WARNINGS)
+                .toList();
+    }
+
+    private List<Warning> warnings(GroupState group, String source, Published published) {
+        GroupConfig config = group.config();
+        return filters.of(group)
+                .map(filter -> warnings(
+                        config,
+                        filter,
+                        GroupSettings.transformOf(config),
+                        sinkExpressions.apply(config),
+                        source,
+                        published))
+                .orElse(List.of());
     }
 
     /** Returns the columns that the group is to hide, and of which nobody knows what they are called today. */

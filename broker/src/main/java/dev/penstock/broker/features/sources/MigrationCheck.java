@@ -110,6 +110,16 @@ public final class MigrationCheck {
         }
     }
 
+    /** Returns the groups that get the events of a source. */
+    List<GroupState> consumersOf(String source) {
+        try (MachineView view = state.openView()) {
+            int streamId = view.stream(source).map(StreamState::id).orElse(-1);
+            return view.groups().stream()
+                    .filter(group -> group.streamId() == streamId)
+                    .toList();
+        }
+    }
+
     private List<ValueExpression> expressionsOf(GroupConfig config) {
         List<ValueExpression> expressions =
                 new ArrayList<>(sinkExpressions.apply(config).values());

@@ -54,8 +54,8 @@ public final class NewSourceRules {
         }
         return Optional.of("Postgres sends no changes of "
                 + Words.names(needed.stream().map(one -> one.table().text()).toList())
-                + ", because they are unlogged; name only logged tables and partitions, or run "
-                + needed.stream().map(Unlogged::cure).collect(Collectors.joining("; ")));
+                + ", because they are unlogged; name only logged tables and partitions, or "
+                + needed.stream().map(Unlogged::advice).collect(Collectors.joining(", and ")));
     }
 
     /** @param withoutTls the IP addresses of the host if the connection is not encrypted; otherwise empty */

@@ -7,6 +7,7 @@ import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.publication.ColumnList;
+import dev.penstock.replicator.postgres.publication.IdentityChange;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.setup.CatalogTables;
@@ -60,8 +61,18 @@ public final class PostgresDatabases implements Databases {
     }
 
     @Override
-    public TableAlteration fullIdentity(SourceConfig source) {
-        return CatalogTables.fullIdentity(source);
+    public IdentityChange fullIdentity(SourceConfig source, List<String> tables) {
+        return CatalogTables.fullIdentity(source, tables);
+    }
+
+    @Override
+    public IdentityChange defaultIdentity(SourceConfig source, List<String> tables, List<String> remaining) {
+        return CatalogTables.defaultIdentity(source, tables, remaining);
+    }
+
+    @Override
+    public FixResult keepIdentities(SourceConfig source, List<String> tables) {
+        return CatalogTables.keepIdentities(source, tables);
     }
 
     @Override

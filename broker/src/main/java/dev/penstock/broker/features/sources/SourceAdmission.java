@@ -104,7 +104,7 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                 .filter(one -> one.ancestors().isEmpty())
                 .limit(MAX_UNLOGGED)
                 .forEach(one -> advice.add("table " + one.table().text()
-                        + " has no events, because it is unlogged; if you need them, run " + one.cure()));
+                        + " has no events, because it is unlogged; if you need them, " + one.advice()));
         return advice;
     }
 

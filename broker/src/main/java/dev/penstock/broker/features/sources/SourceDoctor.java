@@ -137,8 +137,6 @@ public final class SourceDoctor {
         return statements;
     }
 
-    
-
     /** Leaves columns out of the source's publication. Completes with the statements that this takes. */
     public CompletableFuture<List<String>> excludeColumns(
             String source, TableName table, List<String> columns, Optional<Account> as, boolean dryRun) {

@@ -207,7 +207,7 @@ public final class SourceRules {
                         "Changes are missing, because these tables are not in the publication of source " + name + ": "
                                 + Words.names(progress.uncovered()) + ".",
                         "Add each one with `penstock sources add-table " + name + " " + table
-                                + "` or `ALTER PUBLICATION name ADD TABLE name`, then run `penstock backfill start "
+                                + "`, then run `penstock backfill start "
                                 + table + " --source " + name
                                 + "`. If it has left on purpose, run `penstock sources forget "
                                 + name + " " + table + "`, and see that no pattern of the source selects it."));
@@ -226,8 +226,8 @@ public final class SourceRules {
                         "Events of source " + name
                                 + " lack columns that were added or altered after its publication listed the columns of their table: "
                                 + Words.names(columns) + ".",
-                        "To publish one, run `BEGIN; ALTER PUBLICATION name DROP TABLE ONLY name; ALTER PUBLICATION name ADD TABLE ONLY name (columns);"
-                                + " COMMIT` with all wanted columns and the table's row filter, if it has one. To keep it out, run `penstock sources exclude-column "
+                        "To publish one, run `penstock sources include-column " + name
+                                + " --table SCHEMA.TABLE --column NAME`. To keep it out, run `penstock sources exclude-column "
                                 + name + " --table SCHEMA.TABLE --column NAME`."));
     }
 
@@ -239,7 +239,8 @@ public final class SourceRules {
                         Subject.source(name),
                         "Updates of source " + name + " lack the large values that they have not changed: "
                                 + String.join("; ", causes) + ".",
-                        "Remove the cause, or let Postgres send the values with `ALTER TABLE name REPLICA IDENTITY FULL`. A backfill of the table"
+                        "Remove the cause, or let Postgres send the values with `penstock sources replica-identity "
+                                + name + " --table SCHEMA.TABLE`. A backfill of the table"
                                 + " then sends the rows whole."));
     }
 
@@ -250,8 +251,8 @@ public final class SourceRules {
                         Subject.source(name),
                         "Source " + name + " has had an event of " + Words.bytes(measures.largestEventBytes())
                                 + ", and no event can have more than 16 MiB.",
-                        "Make the rows smaller, or leave the large column out with `ALTER PUBLICATION name SET TABLE"
-                                + " name (columns)`."))
+                        "Make the rows smaller, or leave the large column out with `penstock sources exclude-column "
+                                + name + " --table SCHEMA.TABLE --column NAME`."))
                 : Optional.empty();
     }
 

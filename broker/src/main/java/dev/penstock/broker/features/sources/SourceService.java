@@ -90,7 +90,7 @@ public final class SourceService implements AutoCloseable {
         this.followed = followed;
         this.admission = new SourceAdmission(sources, databases);
         this.doctor = new SourceDoctor(sources, setups, databases);
-        this.oldValues = new OldValuesService(sources, databases);
+        this.oldValues = new OldValuesService(sources, setups, databases, this::define);
     }
 
     public OldValuesService oldValues() {

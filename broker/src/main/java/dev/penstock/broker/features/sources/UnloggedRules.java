@@ -39,7 +39,7 @@ public final class UnloggedRules {
                                         .map(one -> one.table().text())
                                         .toList())
                                 + ".",
-                        "Make each one whose changes you need logged, as in `" + first.cure()
-                                + "`, which rewrites it under a lock. Then start a backfill of its table."));
+                        "Make each one whose changes you need logged, which rewrites it under a lock, and then start a backfill of its table. For the first, "
+                                + first.advice() + "."));
     }
 }

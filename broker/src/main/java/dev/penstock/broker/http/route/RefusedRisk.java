@@ -10,12 +10,13 @@ public record RefusedRisk(
         @Doc("The name with which `accept` allows it.") Risk risk,
         String cause,
 
-        @Doc("The statements that cure it. It is empty if there are none.")
+        @Doc("The statements that cure it. It is empty if none are known to be safe.")
         String sql,
 
         @Doc("What works without them. It may be empty.") String alternative,
 
-        @Doc("The tables for which `setFullIdentity` cures it.")
+        @Doc(
+                "The tables for which `setFullIdentity` cures it. There are none if that is not safe, and `alternative` then says why.")
         List<String> needsFullIdentity) {
 
     public static RefusedRisk of(Hazard hazard) {

@@ -3,6 +3,7 @@ package dev.penstock.broker.protocols.pulse;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.CatalogTable;
+import dev.penstock.storage.model.TableArgument;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
@@ -76,14 +77,14 @@ record ModelTable(String model, TableName name, List<ModelColumn> columns, boole
     /** The message for a table that is not published, with the command that publishes it. */
     static String notPublished(TableName table, CatalogTable.Kind kind, String publication) {
         String alter = "ALTER PUBLICATION " + SqlText.identifier(publication);
-        String add = alter + " ADD TABLE " + SqlText.table(table) + ";";
+        String add = "`penstock sources add-table SOURCE " + TableArgument.of(table.exactText()) + "`";
         return "the source does not publish " + table.text()
                 + switch (kind) {
-                    case TABLE -> ". Run this in Postgres as the owner of the table and the publication: " + add;
+                    case TABLE -> ". To publish it, run " + add;
                     case PARTITIONED ->
                         " under this name, because it is partitioned. Run this in Postgres as the owner of the table"
                                 + " and the publication: " + alter + " SET (publish_via_partition_root = true); and"
-                                + " unless the publication has the table already: " + add;
+                                + " unless the publication has the table already, run " + add;
                     case NOT_LOGGED ->
                         ", because a view, a foreign table or an unlogged table has no changes in the WAL";
                 };

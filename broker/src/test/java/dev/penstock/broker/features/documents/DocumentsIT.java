@@ -299,6 +299,10 @@ class DocumentsIT {
                 .execute(findings.stream()
                         .flatMap(finding -> finding.sql().stream())
                         .toArray(String[]::new));
+        // The wider identity of trips would have stopped its updates while the column list lacked car_id.
+        List<Documents.Finding> next = preview("fleet.cars", "trips.stops").findings();
+        assertThat(next).extracting(Documents.Finding::check).containsExactly("replica_identity");
+        cluster.postgres().execute(next.getFirst().sql().toArray(String[]::new));
         assertThat(preview("fleet.cars", "trips.stops").findings()).isEmpty();
     }
 

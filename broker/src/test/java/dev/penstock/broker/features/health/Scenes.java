@@ -30,8 +30,11 @@ import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DatabaseLocale;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.IdentityAdvice;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.RejectedWrites;
+import dev.penstock.storage.model.ReplicaIdentities;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.UnclaimedMessages;
 import java.time.Duration;
@@ -121,7 +124,27 @@ public final class Scenes {
                                 List.of(),
                                 Map.of("public.users", List.of("opted_out")),
                                 List.of(),
-                                DatabaseLocale.PLAIN))));
+                                DatabaseLocale.PLAIN,
+                                ReplicaIdentities.UNKNOWN))));
+            case WRITES_REJECTED ->
+                withIdentities(
+                        well,
+                        Map.of(),
+                        List.of(new RejectedWrites(
+                                "public.log",
+                                "UPDATEs",
+                                "it has no replica identity",
+                                true,
+                                List.of("ALTER TABLE log REPLICA IDENTITY FULL"),
+                                "")));
+            case OLD_VALUES_MISSING ->
+                withIdentities(
+                        well,
+                        Map.of(
+                                "public.orders",
+                                new IdentityAdvice(
+                                        List.of("ALTER TABLE orders REPLICA IDENTITY FULL"), List.of(), true)),
+                        List.of());
             case TABLES_UNLOGGED, PARTITIONS_UNLOGGED ->
                 well.state(StateSurvey.EMPTY.withPublications(Map.of(
                         "shop",
@@ -129,7 +152,8 @@ public final class Scenes {
                                 TableName.parse("public.fast"),
                                 code == AlertCode.TABLES_UNLOGGED
                                         ? List.of()
-                                        : List.of(TableName.parse("public.visits"))))))));
+                                        : List.of(TableName.parse("public.visits")),
+                                Optional.empty()))))));
             case QUEUE_MISSING ->
                 well.state(StateSurvey.EMPTY.withUnclaimed(
                         Map.of("shop", List.of(new UnclaimedMessages("emails", 3, 9, 2, NOW_MILLIS)))));
@@ -501,5 +525,12 @@ public final class Scenes {
                 Optional.of(new BackupStatus.Obstacle(kind, "the target has other backups")),
                 List.of());
         return well.state(StateSurvey.EMPTY.withBackups(Optional.of(status)));
+    }
+
+    private static Scene withIdentities(Scene well, Map<String, IdentityAdvice> due, List<RejectedWrites> rejected) {
+        return well.state(StateSurvey.EMPTY.withPublications(Map.of(
+                "shop",
+                PublicationFacts.UNKNOWN.withIdentities(new ReplicaIdentities(
+                        Map.of(), Map.of(), due, List.of(), rejected, Optional.empty(), Map.of())))));
     }
 }

@@ -12,6 +12,7 @@ import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.publication.ColumnList;
+import dev.penstock.replicator.postgres.publication.IdentityChange;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.render.JsonForm;
@@ -87,8 +88,18 @@ public final class FakeDatabases implements Databases {
     }
 
     @Override
-    public TableAlteration fullIdentity(SourceConfig source) {
-        return new TableAlteration(List.of(), List.of());
+    public IdentityChange fullIdentity(SourceConfig source, List<String> tables) {
+        return IdentityChange.NONE;
+    }
+
+    @Override
+    public IdentityChange defaultIdentity(SourceConfig source, List<String> tables, List<String> remaining) {
+        return IdentityChange.NONE;
+    }
+
+    @Override
+    public FixResult keepIdentities(SourceConfig source, List<String> tables) {
+        return FixResult.NONE;
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.penstock.replicator.postgres.rows.TableLookup;
 import dev.penstock.replicator.render.TypeRenderers;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
+import dev.penstock.storage.model.TableArgument;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.Timer;
@@ -227,7 +228,9 @@ final class DocumentPlanner {
         }
         if (table.isRoot() && table.oldRows() == JoinedTable.OldRows.UNKNOWN) {
             throw refused(
-                    tree, "has a replica identity without its primary key: " + alter + " REPLICA IDENTITY DEFAULT");
+                    tree,
+                    "has a replica identity without its primary key: penstock sources replica-identity --table "
+                            + TableArgument.of(tree.table().exactText()) + " helps");
         }
         for (String name : table.joinColumns()) {
             if (!isPlain(table.column(name))) {
@@ -345,8 +348,8 @@ final class DocumentPlanner {
         }
         throw refused(
                 tree,
-                "is not published: ALTER PUBLICATION " + TableName.quoted(settings.publication()) + " ADD TABLE "
-                        + tree.table().sql());
+                "is not published: run penstock sources add-table SOURCE "
+                        + TableArgument.of(tree.table().exactText()));
     }
 
     private static BackfillRefused refused(DocumentTree tree, String fact) {

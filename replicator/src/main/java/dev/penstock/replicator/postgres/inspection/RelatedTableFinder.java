@@ -19,6 +19,7 @@ import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.publication.Locales;
 import dev.penstock.replicator.postgres.publication.PublishedTables;
 import dev.penstock.replicator.postgres.publication.TableFinder;
+import dev.penstock.replicator.postgres.publication.TableIdentities;
 import dev.penstock.replicator.postgres.publication.UnloggedTables;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
@@ -26,6 +27,7 @@ import dev.penstock.storage.model.TableVersion;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,12 +97,15 @@ public final class RelatedTableFinder implements AutoCloseable {
     public PublicationFacts publication() throws SourceFault {
         String name = settings.publication();
         try {
-            Map<String, PublicationFacts.Table> tables =
-                    new PublishedTables(shapes, shapes.published(Set.of())).facts();
+            CatalogView view = shapes.published(Set.of());
+            Map<String, PublicationFacts.Table> tables = new PublishedTables(shapes, view).facts();
             return TableFinder.publication(admin, name)
                     .map(found -> new PublicationFacts(name, found.allTables(), found.leftOut(), tables, Map.of()))
                     .orElseGet(() -> new PublicationFacts(name, false, List.of(), Map.of(), Map.of()))
-                    .withUnlogged(UnloggedTables.read(admin, Optional.empty(), List.of("*.*")));
+                    .withUnlogged(UnloggedTables.read(admin, name, Optional.empty(), List.of("*.*")))
+                    .withIdentities(
+                            new TableIdentities(admin, name, view.tables().values())
+                                    .ofPublication(view, settings.capture().get()));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up publication '" + name + "'");
         }
@@ -127,6 +132,12 @@ public final class RelatedTableFinder implements AutoCloseable {
                 .stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+        Collection<TableShape> below = table.hasChildren()
+                ? shapes.describe(TableIdentities.withChildren(admin, Set.of(table.oid())), List.of())
+                        .tables()
+                        .values()
+                : view.tables().values();
+        TableIdentities identities = new TableIdentities(admin, settings.publication(), below);
         return new RelatedTable(
                 table.name(),
                 CatalogTable.Kind.of(table),
@@ -148,10 +159,13 @@ public final class RelatedTableFinder implements AutoCloseable {
                 Queries.list(admin, FOREIGN_KEYS, RelatedTableFinder::foreignKey, oid, family),
                 view.leaves(table).stream()
                         .sorted(TableShape.BY_NAME)
-                        .map(leaf -> leaf(leaf, indexes))
+                        .map(leaf -> leaf(leaf, indexes, identities))
                         .toList(),
                 rights.mayUseSchema(),
-                rights.hidesRows());
+                rights.hidesRows(),
+                below.stream()
+                        .flatMap(one -> identities.rejectionOncePublished(one).stream())
+                        .toList());
     }
 
     private static ForeignKey foreignKey(ResultSet row) throws SQLException {
@@ -162,7 +176,7 @@ public final class RelatedTableFinder implements AutoCloseable {
                 Queries.texts(row, 6));
     }
 
-    private static Leaf leaf(TableShape leaf, Map<Integer, List<Index>> indexes) {
+    private static Leaf leaf(TableShape leaf, Map<Integer, List<Index>> indexes, TableIdentities identities) {
         return new Leaf(
                 leaf.name(),
                 leaf.ancestors().stream()
@@ -170,7 +184,8 @@ public final class RelatedTableFinder implements AutoCloseable {
                         .map(TableVersion.Ancestor::name)
                         .toList(),
                 leaf.identityColumns(),
-                indexes.getOrDefault(leaf.oid(), List.of()));
+                indexes.getOrDefault(leaf.oid(), List.of()),
+                identities.published(leaf));
     }
 
     @Override

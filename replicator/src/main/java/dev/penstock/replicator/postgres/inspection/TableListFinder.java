@@ -11,10 +11,13 @@ import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.publication.TableFinder;
+import dev.penstock.replicator.postgres.publication.TableIdentities;
+import dev.penstock.storage.model.RejectedWrites;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -73,9 +76,13 @@ public final class TableListFinder {
             List<Integer> oids = Queries.list(admin, TABLES, row -> (int) row.getLong(1), TableList.MAX_TABLES + 1);
             PgTableShapes shapes = new PgTableShapes(admin, settings);
             CatalogView view = shapes.withPartitions(shapes.describe(Set.copyOf(oids), List.of()));
+            Map<Integer, RejectedWrites> rejections = rejections(
+                    view,
+                    new TableIdentities(
+                            admin, settings.publication(), view.tables().values()));
             List<TableList.Table> tables = oids.stream()
                     .flatMap(oid -> view.table(oid).stream())
-                    .map(table -> table(table, view))
+                    .map(table -> table(table, view, Optional.ofNullable(rejections.get(table.oid()))))
                     .toList();
             return new TableList(
                     settings.publication(),
@@ -96,7 +103,25 @@ public final class TableListFinder {
         }
     }
 
-    private static TableList.Table table(TableShape table, CatalogView view) {
+    /** A table has the problems of its partitions, and of the children that would be published with it. */
+    private static Map<Integer, RejectedWrites> rejections(CatalogView view, TableIdentities identities) {
+        Map<Integer, RejectedWrites> rejections = new HashMap<>();
+        for (TableShape table : view.tables().values()) {
+            identities
+                    .rejectionOncePublished(table)
+                    .filter(_ -> !table.unlogged())
+                    .ifPresent(rejection -> {
+                        rejections.put(table.oid(), rejection);
+                        table.ancestors().stream()
+                                .flatMap(ancestor -> view.table(ancestor.oid()).stream())
+                                .filter(ancestor -> table.isPartition() || !view.sends(ancestor))
+                                .forEach(ancestor -> rejections.putIfAbsent(ancestor.oid(), rejection));
+                    });
+        }
+        return rejections;
+    }
+
+    private static TableList.Table table(TableShape table, CatalogView view, Optional<RejectedWrites> rejection) {
         return new TableList.Table(
                 table.name().text(),
                 view.sends(table),
@@ -110,9 +135,7 @@ public final class TableListFinder {
                         : table.key().primaryKey(),
                 table.identity().name().toLowerCase(Locale.ROOT),
                 table.estimatedRows() < 0 ? OptionalLong.empty() : OptionalLong.of(table.estimatedRows()),
-                problem(
-                        table.unlogged(),
-                        view.family(table).stream().anyMatch(one -> one.storesRows() && !one.hasIdentity())),
+                problem(table.unlogged(), rejection),
                 table.attributes().stream()
                         .filter(one -> !one.isDropped())
                         .map(one -> new TableList.Column(
@@ -123,14 +146,10 @@ public final class TableListFinder {
                         .toList());
     }
 
-    private static Optional<String> problem(boolean unlogged, boolean keyless) {
+    private static Optional<String> problem(boolean unlogged, Optional<RejectedWrites> rejection) {
         if (unlogged) {
             return Optional.of("The table is unlogged, so its changes are not in the WAL.");
         }
-        return keyless
-                ? Optional.of(
-                        "The table has no usable replica identity, so Postgres refuses its updates and deletes while it is"
-                                + " published. Give it a primary key, or REPLICA IDENTITY FULL.")
-                : Optional.empty();
+        return rejection.map(one -> "While the table is published, " + one.obstacle() + ".");
     }
 }

@@ -1,18 +1,19 @@
 package dev.penstock.replicator.postgres.publication;
 
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
-import dev.penstock.replicator.doctor.RefusedWrites;
 import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.replicator.postgres.catalog.CatalogDigest;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
+import dev.penstock.replicator.postgres.catalog.TableShapeSql;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.ReplicaIdentities;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.sql.Connection;
@@ -62,7 +63,7 @@ public final class PgPublication {
     private Coverage publishedTables = new Coverage(List.of(), List.of());
 
     /** What the last coverage was derived from, apart from the relations that are not published. */
-    private record Basis(CatalogView view, Set<String> known, List<String> patterns) {}
+    private record Basis(CatalogView view, Set<String> known, List<String> patterns, List<String> oldValues) {}
 
     public PgPublication(PgSettings settings, Connection admin) {
         this.settings = settings;
@@ -104,8 +105,9 @@ public final class PgPublication {
             Basis next = new Basis(
                     view,
                     Set.copyOf(known),
-                    patterns.stream().map(TablePattern::text).toList());
-            boolean unchanged = !relations.hasChanged(UnpublishedTables.DIGEST) && next.equals(last);
+                    patterns.stream().map(TablePattern::text).toList(),
+                    settings.capture().get().definition().oldValues());
+            boolean unchanged = !relations.hasChanged(digest()) && next.equals(last);
             if (!unchanged) {
                 refresh(view, known, patterns);
             }
@@ -116,11 +118,19 @@ public final class PgPublication {
         }
     }
 
+    /** The guard also depends on the schemas of other publications, and on the roles to which the source's role belongs. */
+    private String digest() throws SQLException {
+        boolean hasSchemas = admin.getMetaData().getDatabaseMajorVersion() >= TableShapeSql.PUBLISHES_SCHEMAS;
+        return "select concat((" + UnpublishedTables.DIGEST
+                + "), (select sum(hashtext(cast(xmin as text))) from pg_auth_members)"
+                + (hasSchemas ? ", (select sum(hashtext(cast(oid as text))) from pg_publication_namespace))" : ")");
+    }
+
     /** Postgres locks a table to write its row filter, so this fails while such a table is locked, and leaves the connection usable. */
     private void refresh(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException {
         Queries.script(admin, "set lock_timeout = '50ms'");
         try {
-            Coverage now = covers(new PublishedTables(shapes, view), known, patterns);
+            Coverage now = covers(view, known, patterns);
             // What was derived from an earlier result stays valid as long as it is the same object.
             publishedTables = now.equals(publishedTables) ? publishedTables : now;
         } catch (SQLException e) {
@@ -132,8 +142,8 @@ public final class PgPublication {
         Queries.script(admin, "reset lock_timeout");
     }
 
-    private Coverage covers(PublishedTables published, Set<String> known, List<TablePattern> patterns)
-            throws SQLException {
+    private Coverage covers(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException {
+        PublishedTables published = new PublishedTables(shapes, view);
         Map<String, List<String>> columns = published.columns();
         Map<String, Long> oids = published.oids();
         Map<String, String> children = children();
@@ -145,7 +155,11 @@ public final class PgPublication {
             uncovered.addAll(unsent(left));
         }
         uncovered.addAll(PatternFinder.lacking(admin, settings.publication(), oids.values(), patterns));
-        PublicationFacts facts = facts(published.facts(), UnpublishedTables.read(admin, oids.values()), patterns);
+        ReplicaIdentities identities = new TableIdentities(
+                        admin, settings.publication(), view.tables().values())
+                .ofPublication(view, settings.capture().get());
+        PublicationFacts facts =
+                facts(published.facts(), UnpublishedTables.read(admin, oids.values()), identities, patterns);
         return new Coverage(
                 true,
                 List.copyOf(columns.keySet()),
@@ -154,14 +168,13 @@ public final class PgPublication {
                 published.oldValues(),
                 oids,
                 children,
-                facts,
-                published.refusedWrites(
-                        new RefusedWrites(facts, admin.getMetaData().getDatabaseMajorVersion())));
+                facts);
     }
 
     private PublicationFacts facts(
             Map<String, PublicationFacts.Table> tables,
             Map<String, PublicationFacts.Unpublished> unpublished,
+            ReplicaIdentities identities,
             List<TablePattern> patterns)
             throws SQLException {
         Optional<Publication> found = TableFinder.publication(admin, settings.publication());
@@ -176,8 +189,12 @@ public final class PgPublication {
                         ? ColumnList.later(admin, settings.publication())
                         : Map.of(),
                 UnloggedTables.read(
-                        admin, found, patterns.stream().map(TablePattern::text).toList()),
-                Locales.read(admin, tables.keySet()));
+                        admin,
+                        settings.publication(),
+                        found,
+                        patterns.stream().map(TablePattern::text).toList()),
+                Locales.read(admin, tables.keySet()),
+                identities);
     }
 
     private Map<String, String> children() throws SQLException {
@@ -244,8 +261,7 @@ public final class PgPublication {
                         "publication '" + settings.publication()
                                 + "' is not created, because Postgres would refuse the application's own UPDATEs"
                                 + " and DELETEs of " + String.join(", ", broken)
-                                + " from then on: give such tables a primary key or another"
-                                + " replica identity (penstock doctor names the missing ones), or create the publication yourself");
+                                + " from then on: penstock doctor says what helps each table");
             }
             statement.execute(sql);
         } catch (SQLException e) {

@@ -1,8 +1,5 @@
 package dev.penstock.replicator.postgres.publication;
 
-import dev.penstock.replicator.doctor.RefusedWrites;
-import dev.penstock.replicator.doctor.RefusedWrites.Entry;
-import dev.penstock.replicator.doctor.RefusedWrites.Leaf;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -87,30 +84,5 @@ public final class PublishedTables {
     private Map<String, ColumnType> types(TableShape table) {
         return table.publishedAttributes().stream()
                 .collect(Collectors.toMap(TableShape.Attribute::name, view::typeOrText));
-    }
-
-    /** A sentence for each table whose updates or deletes Postgres refuses. */
-    List<String> refusedWrites(RefusedWrites refused) {
-        return view.published().stream()
-                .flatMap(table -> {
-                    Entry entry = new Entry(
-                            table.name().text(),
-                            facts(table),
-                            table.publishedColumns(),
-                            table.membership().filtered());
-                    return view.family(table).stream()
-                            .filter(TableShape::storesRows)
-                            .flatMap(leaf -> refused.of(entry, leaf(leaf)).stream());
-                })
-                .sorted()
-                .toList();
-    }
-
-    private static Leaf leaf(TableShape table) {
-        return new Leaf(
-                table.name().text(),
-                table.identity() == Relation.Identity.FULL,
-                table.identityIndex(),
-                !table.key().primaryKey().isEmpty() && !table.key().deferrable());
     }
 }

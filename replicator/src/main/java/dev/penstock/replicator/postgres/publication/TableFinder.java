@@ -2,7 +2,6 @@ package dev.penstock.replicator.postgres.publication;
 
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
-import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -10,12 +9,14 @@ import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.catalog.TableRights;
 import dev.penstock.replicator.postgres.catalog.TableShapeSql;
 import dev.penstock.replicator.postgres.connection.Queries;
+import dev.penstock.storage.model.IdentityAdvice;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,9 +43,6 @@ public final class TableFinder {
     private static final String LISTED_SCHEMAS = """
             array(select cast(n.nspname as text) from pg_publication_namespace s join pg_namespace n on n.oid = s.pnnspid
               where s.pnpubid = p.oid)""";
-
-    /** From this version on, a whole row as the replica identity includes the generated columns. */
-    private static final int CHECKS_GENERATED = 18;
 
     private TableFinder() {}
 
@@ -76,21 +74,31 @@ public final class TableFinder {
         }
     }
 
-    /** Returns the published and the wanted tables, and the partitions of both that store rows. */
+    /** Returns the published and the wanted tables, the partitions of both that store rows, and the children that are published with a wanted table. */
     public static List<Table> tables(Connection connection, String publication, List<String> wanted)
             throws SQLException {
         PgTableShapes shapes = new PgTableShapes(connection, publication);
         Set<Integer> named = shapes.oids(wanted.stream().map(TableName::parse).toList());
-        CatalogView view = shapes.withPartitions(shapes.published(named));
+        CatalogView listed = shapes.withPartitions(shapes.published(named));
+        Set<Integer> children = TableIdentities.withChildren(
+                connection,
+                named.stream()
+                        .flatMap(oid -> listed.table(oid).stream())
+                        .filter(table -> table.hasChildren() && !listed.sends(table))
+                        .map(TableShape::oid)
+                        .toList());
+        Set<Integer> all = new HashSet<>(listed.tables().keySet());
+        CatalogView view = all.addAll(children) ? shapes.describe(all, List.of()) : listed;
         Map<Integer, TableRights> rights =
                 TableRights.read(connection, view.tables().keySet());
-        boolean checksGenerated = connection.getMetaData().getDatabaseMajorVersion() >= CHECKS_GENERATED;
+        TableIdentities identities =
+                new TableIdentities(connection, publication, view.tables().values());
         return view.tables().values().stream()
-                .filter(table -> table.published() || named.contains(table.oid()))
+                .filter(table -> table.published() || named.contains(table.oid()) || children.contains(table.oid()))
                 .flatMap(table -> Stream.concat(Stream.of(table), view.leaves(table).stream()))
                 .distinct()
                 .sorted(TableShape.BY_NAME)
-                .map(table -> table(table, view, rights.getOrDefault(table.oid(), TableRights.NONE), checksGenerated))
+                .map(table -> table(table, view, rights.getOrDefault(table.oid(), TableRights.NONE), identities))
                 .toList();
     }
 
@@ -102,35 +110,24 @@ public final class TableFinder {
                 .toList();
     }
 
-    private static Table table(TableShape table, CatalogView view, TableRights rights, boolean checksGenerated) {
+    private static Table table(TableShape table, CatalogView view, TableRights rights, TableIdentities identities) {
         boolean isFull = table.identity() == Relation.Identity.FULL;
-        List<String> identity =
-                isFull ? table.columns(one -> checksGenerated || !one.generated()) : table.identityIndex();
+
         List<String> sent = table.publishedColumns();
         return new Table(
                 table.name().text(),
                 table.kind(),
                 table.unlogged(),
                 Character.toLowerCase(table.identity().name().charAt(0)),
-                identity,
-                !identity.containsAll(table.columns(TableShape.Attribute::toastable)),
+                !table.identityColumns().containsAll(table.columns(TableShape.Attribute::toastable)),
                 table.columns(TableShape.Attribute::generated),
-                without(identity, sent),
-                without(table.membership().filtered(), identity),
+                identities.rejectionOncePublished(table),
                 table.hasChildren(),
                 rights.hidesRows(),
                 rights.mayUseSchema(),
                 Collections.disjoint(sent, rights.unreadable()),
                 rights.owned(),
                 view.sends(table),
-                view.leaves(table).stream()
-                        .filter(leaf -> isFull && leaf.identity() != Relation.Identity.FULL)
-                        .map(leaf -> SqlText.table(leaf.name()))
-                        .sorted()
-                        .toList());
-    }
-
-    private static List<String> without(List<String> columns, List<String> others) {
-        return columns.stream().filter(column -> !others.contains(column)).toList();
+                isFull ? identities.toFull(view.leaves(table)) : IdentityAdvice.NONE);
     }
 }

@@ -1,6 +1,8 @@
 package dev.penstock.replicator.postgres.publication;
 
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
+import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.TableFilter;
@@ -32,15 +34,32 @@ public final class UnloggedTables {
 
     private UnloggedTables() {}
 
-    /** @param tables the names and patterns of the source */
-    public static List<Unlogged> read(Connection admin, Optional<Publication> publication, List<String> tables)
-            throws SQLException {
+    /**
+     * @param name that of the source's publication
+     * @param tables the names and patterns of the source
+     */
+    public static List<Unlogged> read(
+            Connection admin, String name, Optional<Publication> publication, List<String> tables) throws SQLException {
         TableFilter asked = new TableFilter(tables);
         Predicate<TableName> isCovered = table -> asked.named().contains(table)
                 || asked.patterns().stream().anyMatch(pattern -> pattern.matches(table))
                 || publication.filter(found -> found.lists(table.text())).isPresent();
-        return Queries.list(admin, ALL, UnloggedTables::unlogged).stream()
+        List<Unlogged> covered = Queries.list(admin, ALL, UnloggedTables::unlogged).stream()
                 .filter(one -> one.isPartOf(isCovered))
+                .toList();
+        if (covered.isEmpty()) {
+            return covered;
+        }
+        PgTableShapes shapes = new PgTableShapes(admin, name);
+        CatalogView view = shapes.describe(
+                shapes.oids(covered.stream().map(Unlogged::table).toList()), List.of());
+        TableIdentities identities =
+                new TableIdentities(admin, name, view.tables().values());
+        return covered.stream()
+                .map(one -> new Unlogged(
+                        one.table(),
+                        one.ancestors(),
+                        view.table(one.table()).flatMap(identities::rejectionOncePublished)))
                 .toList();
     }
 
@@ -51,6 +70,7 @@ public final class UnloggedTables {
                 new TableName(row.getString(1), row.getString(2)),
                 IntStream.range(0, tables.size())
                         .mapToObj(i -> new TableName(schemas.get(i), tables.get(i)))
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 }

@@ -27,15 +27,14 @@ final class UnpublishedTables {
                 when c.relkind = 'p' and c.oid in (
                   select cast(a.relid as oid) from sent cross join lateral pg_partition_ancestors(sent.oid) a)
                   then 'BY_PARTITIONS'
-                when c.relreplident = 'f' or exists (select %s) then 'TABLE'
-                else 'WITHOUT_IDENTITY' end
+                else 'TABLE' end
             from pg_class c
             join pg_namespace n on n.oid = c.relnamespace
             left join pg_class root on root.oid = case when c.relispartition then cast(pg_partition_root(c.oid) as oid) end
             left join pg_namespace rn on rn.oid = root.relnamespace
             where c.relkind in ('r', 'p', 'v', 'm', 'f') and n.nspname !~ '^pg_' and n.nspname <> 'information_schema'
               and c.oid not in (select oid from sent)
-            """.formatted(TableShapeSql.FROM_IDENTITY_INDEX);
+            """;
 
     /** The limit keeps the query cheap in a database with a great many tables of which few are published. */
     private static final String SOME = RELATIONS + "limit 5000";
@@ -52,7 +51,7 @@ final class UnpublishedTables {
     static final String DIGEST = """
             select concat(count(*), ':', sum(hashtext(cast(
                 row(c.oid, c.relname, c.relnamespace, c.relkind, c.relpersistence, c.relispartition, c.relreplident,
-                    exists (select %s)) as text))))
+                    exists (select %s), c.relnatts) as text))))
             from pg_class c where c.relkind in ('r', 'p', 'v', 'm', 'f') and c.relpersistence <> 't' and c.oid >= 16384
             """.formatted(TableShapeSql.FROM_IDENTITY_INDEX);
 

@@ -13,6 +13,7 @@ import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.render.TypeRenderers;
+import dev.penstock.storage.model.TableArgument;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -139,8 +140,8 @@ public final class TableLookup {
         }
         return "table " + name + " is not in publication '" + publication + "', so that its changes would not follow: "
                 + (table.key().partitioned() ? "if its partitions are, start a backfill of each, or " : "")
-                + "ALTER PUBLICATION " + SqlFaults.quoted(publication) + " ADD TABLE "
-                + table.name().sql();
+                + "run penstock sources add-table SOURCE "
+                + TableArgument.of(table.name().exactText());
     }
 
     /** Refuses a table whose rows a backfill could not match with their changes. */
@@ -150,7 +151,7 @@ public final class TableLookup {
         if (table.keyColumns().isEmpty()) {
             throw new BackfillRefused("table " + name
                     + " has no primary key, by which its rows could be read in order and matched with their changes:"
-                    + alter + " ADD PRIMARY KEY (…), or REPLICA IDENTITY USING INDEX one that is unique and never null;"
+                    + alter + " ADD PRIMARY KEY (…);"
                     + " only a backfill for one copy in Postgres, without a condition, needs no key");
         }
 
@@ -158,7 +159,8 @@ public final class TableLookup {
                 && !table.identityIndex().containsAll(table.keyColumns())) {
             throw new BackfillRefused("the replica identity of table " + name
                     + " is an index without all of the primary key, so that a change of a row's key cannot be seen:"
-                    + alter + " REPLICA IDENTITY DEFAULT, or FULL");
+                    + " penstock sources replica-identity --table "
+                    + TableArgument.of(table.name().exactText()) + " helps");
         }
     }
 

@@ -132,8 +132,9 @@ class PublishedTablesIT {
                     "alter table wholly replica identity full")) {
                 statement.execute(sql);
             }
-            List<String> wanted = List.of("pc.good", "pc.whole", "pc.keyless", "pc.late", "pc.made");
-            assertThat(refused(connection, wanted)).containsExactly("pc.keyless", "pc.late", "pc.made");
+            List<String> wanted = List.of("pc.good", "pc.whole", "pc.keyless", "pc.late", "pc.made", "pc.seen");
+            // The publication that Penstock creates sends stored generated columns.
+            assertThat(refused(connection, wanted)).containsExactly("pc.keyless", "pc.late", "pc.seen");
 
             statement.execute("create publication pc for table good, whole, keyless, late, made, seen, listed (v),"
                     + " wholly (id), filtered where (v > 5)");
@@ -155,9 +156,7 @@ class PublishedTablesIT {
 
     private static List<String> refused(Connection connection, List<String> wanted) throws SQLException {
         return TableFinder.tables(connection, "pc", wanted).stream()
-                .filter(table -> table.identityColumns().isEmpty()
-                        || !table.unsentIdentity().isEmpty()
-                        || !table.filteredOutsideIdentity().isEmpty())
+                .filter(table -> !table.mayBePublished())
                 .map(Table::name)
                 .toList();
     }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.archives.sql;
 
 import dev.penstock.broker.features.destinations.copies.HarmlessChanges;
 import dev.penstock.sinks.Migration;
+import dev.penstock.storage.model.TableArgument;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableTrait;
@@ -87,7 +88,10 @@ public final class RowRules {
                 || table.identityColumns().containsAll(table.key());
         return tellsOldKeys
                 ? Optional.empty()
-                : obstacle("its replica identity lacks a column of its key", "set REPLICA IDENTITY to DEFAULT or FULL");
+                : obstacle(
+                        "its replica identity lacks a column of its key",
+                        "run penstock sources replica-identity --table "
+                                + TableArgument.of(table.name().exactText()));
     }
 
     private static Optional<Obstacle> obstacle(String cause, String cure) {

@@ -16,12 +16,15 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.IdentityAdvice;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The risks and the implied actions of the consumers in a resource file. Thread-safe. */
@@ -36,14 +39,26 @@ record ConsumerRisks(FilterCheck check) {
         String stream = consumer.text("stream");
         ReaderAdmission admission = check.admission();
         GroupConfig config = admission.withActions(wanted, before);
+        Predicate<Hazard> isCured = hazard -> checks.getsOldValues(stream, statementsFor(stream, hazard));
         List<Hazard> refused = admission.refused(stream, before, config).stream()
                 .filter(hazard -> hazard.risk() != Risk.UNKNOWN_NAMES || !checks.isChanged(Kind.SOURCE, stream))
+                .filter(isCured.negate())
                 .toList();
         if (refused.isEmpty()) {
-            checks.warn(Warning.texts(admission.warnings(stream, config)));
+            checks.warn(Warning.texts(admission.warnings(stream, config).stream()
+                    .filter(warning -> warning.hazard().filter(isCured).isEmpty())
+                    .toList()));
         } else {
             checks.refuse("", Refused.of(refused));
         }
+    }
+
+    private List<String> statementsFor(String stream, Hazard hazard) {
+        Map<String, IdentityAdvice> toFull =
+                check.publication(stream).identities().toFull();
+        return hazard.needsFullIdentity().stream()
+                .flatMap(table -> toFull.getOrDefault(table, IdentityAdvice.NONE).statements().stream())
+                .toList();
     }
 
     /** Adds the risks that another cluster has to accept in order to create the same consumer. */

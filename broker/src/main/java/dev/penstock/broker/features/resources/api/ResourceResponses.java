@@ -47,7 +47,10 @@ record ResourceResponses(ClusterResources cluster) {
             String message,
 
             @Doc("The risks that the resource does not accept.") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-            List<RefusedRisk> risks) {}
+            List<RefusedRisk> risks,
+
+            @Doc("The stream of the consumer that runs these risks.") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            String stream) {}
 
     ObjectNode document(List<Resource> resources) {
         ObjectNode document = Member.object();
@@ -81,7 +84,8 @@ record ResourceResponses(ClusterResources cluster) {
                 .map(problem -> new ResourceProblem(
                         problem.key(),
                         problem.message(),
-                        problem.hazards().stream().map(RefusedRisk::of).toList()))
+                        problem.hazards().stream().map(RefusedRisk::of).toList(),
+                        problem.stream()))
                 .toList();
     }
 

@@ -73,7 +73,7 @@ public final class ResourceRoutes {
 
     private static final long POLL_MILLIS = 20;
 
-    record PlanResourcesRequest(
+    record WantedResources(
             @Doc(
                     "The sections of a resource file, with values for its references. A secret that is `true` keeps its stored value.")
             @Like(Sections.class)
@@ -82,8 +82,15 @@ public final class ResourceRoutes {
             @Doc("Deletes the resources that the document does not have.") @Default("false")
             boolean prune) {}
 
+    record PlanResourcesRequest(
+            @JsonUnwrapped WantedResources wanted,
+
+            @Doc("Plans as if `setFullIdentity` had been called for the tables whose old values consumers need.")
+            @Default("false")
+            boolean assumeOldValues) {}
+
     record ApplyResourcesRequest(
-            @JsonUnwrapped PlanResourcesRequest wanted,
+            @JsonUnwrapped WantedResources wanted,
 
             @Doc("Allows changes by which a group loses its position.") @Default("false")
             boolean allowReplace) {}
@@ -175,7 +182,8 @@ public final class ResourceRoutes {
         return new ResourceResponses(resources.get()).document(resources.get().exported());
     }
 
-    private Plan checked(Exchange exchange, PlanResourcesRequest wanted) {
+    private Plan checked(Exchange exchange, PlanResourcesRequest request) {
+        WantedResources wanted = request.wanted();
         requireReady();
         boolean unattended = OwnRequests.isOwn(exchange);
         if (unattended && state.takeover().paused()) {
@@ -184,7 +192,7 @@ public final class ResourceRoutes {
         }
         return resources
                 .get()
-                .plan(wanted.resources(), wanted.prune(), exchange.identity().keyId());
+                .plan(wanted.resources(), wanted.prune(), exchange.identity().keyId(), request.assumeOldValues());
     }
 
     /** A new cluster stores its default retention by itself, right after its first election. */
@@ -212,7 +220,7 @@ public final class ResourceRoutes {
     }
 
     private Plan apply(Exchange exchange, ApplyResourcesRequest request) {
-        Plan checked = checked(exchange, request.wanted());
+        Plan checked = checked(exchange, new PlanResourcesRequest(request.wanted(), false));
         if (!checked.problems().isEmpty()) {
             throw HttpFailure.invalid("nothing was applied, because of these problems:\n"
                     + checked.problems().stream().map(Problem::toString).collect(Collectors.joining("\n")));

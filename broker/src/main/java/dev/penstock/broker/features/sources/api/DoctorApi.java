@@ -44,8 +44,6 @@ final class DoctorApi {
     /** A fix may have a statement for each table, and one for each schema. */
     private static final int MAX_STATEMENTS = 3 * MAX_TABLES;
 
-    
-
     private static final String COST_OF_COLUMN_LIST =
             "The publication then lists the table's other columns. A column that is added later is not published until you add it to that list, and the alert columns_unpublished names it. Postgres refuses to drop a listed column or to change its type, and DROP COLUMN with CASCADE takes the table out of the publication. Earlier events keep their values.";
 
@@ -103,8 +101,6 @@ final class DoctorApi {
     record AddedTables(
             @Doc("The statements that were run. There are none if all tables were published.")
             List<String> applied) {}
-
-    
 
     record ExcludeColumnsRequest(
             @Doc("As `schema.table`.") String table,
@@ -205,7 +201,6 @@ final class DoctorApi {
 
     private Stream<Route> ofColumns() {
         return Stream.of(
-                
                 command("exclude-columns")
                         .named(
                                 "excludeColumns",
@@ -241,8 +236,6 @@ final class DoctorApi {
         return sources.addTables(source, request.tables(), request.as().map(OtherRole::account))
                 .thenApply(applied -> Reply.ok(new AddedTables(applied)));
     }
-
-    
 
     private CompletableFuture<Reply<ExcludedColumns>> excludeColumns(Call<SourcePath, ExcludeColumnsRequest> call) {
         ExcludeColumnsRequest request = call.body();

@@ -84,7 +84,8 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                             Member.set(0, SourceRequests.MAX_TABLES, table -> table),
                             "The tables and patterns that the publication must have. Missing ones are added to it.")
                     .byDefault(Member.array(List.of())),
-            ExcludedColumnsMember.SETTING);
+            ExcludedColumnsMember.SETTING,
+            OldValuesMember.SETTING);
 
     public static final ResourceDefinition DEFINITION = new ResourceDefinition() {
         @Override
@@ -136,6 +137,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 .put("slot", setup.slot())
                 .put("publication", setup.publication());
         members.set("tables", Member.array(capturedTables(source)));
+        members.set(OldValuesMember.NAME, oldValues().read(source.name()));
         if (!setup.passwordFile().isEmpty()) {
             members.put("password_file", setup.passwordFile());
         }
@@ -221,7 +223,8 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
 
     /** A file need not name the tables that the publication has gained in another way, or the defaults that the source was created with. */
     @Override
-    public Resource comparedWith(Resource wanted, Resource present) {
+    public Resource comparedWith(Resource wanted, Resource stored) {
+        Resource present = oldValues().comparedWith(wanted, stored);
         Set<String> named = new HashSet<>(wanted.texts("tables"));
         sources.setupOf(present.name()).ifPresent(setup -> named.addAll(setup.tables()));
         ObjectNode members = present.members().deepCopy();
@@ -256,6 +259,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 ExcludedColumnsMember.NAME,
                 "the database did not respond when this file was exported; list the columns that must not be published, or remove this member if there are none");
         checks.attempt(ExcludedColumnsMember.NAME, () -> leaveOutColumns(change, true));
+        checks.attempt(OldValuesMember.NAME, () -> oldValues().check(change, described(change.resource()), checks));
         if (change.sets(ExcludedColumnsMember.NAME)) {
             checkReaders(change.resource(), checks);
         }
@@ -292,6 +296,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                     case "tables" -> "New tables are added to the publication.";
                     case ExcludedColumnsMember.NAME ->
                         "No reader of the publication gets these columns any more. A column that is excluded stays so.";
+                    case OldValuesMember.NAME -> OldValuesMember.EFFECT;
                     default -> "The source connects again, and continues at its position.";
                 });
             case DELETE ->
@@ -302,15 +307,24 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
     @Override
     public void write(Change change, Run run) {
         Resource source = change.resource();
+        oldValues().write(change, described(source), () -> writeSource(change, run));
+        if (!change.creates()) {
+            publications.awaitRefresh(source.name());
+        }
+    }
+
+    private void writeSource(Change change, Run run) {
+        Resource source = change.resource();
         leaveOutColumns(change, false);
         if (run.unattended() && source.named().contains("slot")) {
             sources.addUnattended(described(source), newTables(change)).join();
         } else {
             sources.replace(described(source), newTables(change)).join();
         }
-        if (!change.creates()) {
-            publications.awaitRefresh(source.name());
-        }
+    }
+
+    private OldValuesMember oldValues() {
+        return new OldValuesMember(sources.oldValues(), publications);
     }
 
     @Override

@@ -31,7 +31,13 @@ public final class SourceRoutes {
         DoctorApi doctor = new DoctorApi(service, backfills.filterCheck());
         OldValuesApi oldValues = new OldValuesApi(service.oldValues(), backfills.filterCheck());
         BackfillApi backfillApi = new BackfillApi(backfills, readers);
-        return Stream.of(sources.routes(), changes.routes(), changes.commands(), doctor.routes(), oldValues.routes(), backfillApi.routes())
+        return Stream.of(
+                        sources.routes(),
+                        changes.routes(),
+                        changes.commands(),
+                        doctor.routes(),
+                        oldValues.routes(),
+                        backfillApi.routes())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -31,8 +31,8 @@ final class ActionWarnings {
             return Optional.of(Warning.of(
                     Risk.MISSED_EVENTS,
                     never + ", because the publication leaves it out",
-                    publication.alter() + " SET (publish = 'insert, update, delete, truncate')",
-                    ""));
+                    String.join("; ", publication.publishAll()),
+                    publication.obstacleToAllActions()));
         }
         List<TableName> aimedAt = selection.tables.stream()
                 .filter(table -> selection.aimsAt(table, action))
@@ -45,7 +45,7 @@ final class ActionWarnings {
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(selection.needingFullIdentity(
+        return Optional.of(selection.lackingOldValues(
                 Risk.MISSING_OLD_VALUES,
                 tables -> never + " of " + NameHints.listed(tables)
                         + ", because Postgres refuses it in a published table without a replica identity",

@@ -95,6 +95,13 @@ final class ColumnWarnings {
         if (facts == null || !facts.unlisted().contains(column)) {
             return Optional.empty();
         }
+        if (!facts.hasColumnList()) {
+            return Optional.of(Warning.of(
+                    Risk.UNKNOWN_NAMES,
+                    "the source excludes this column of " + table.text(),
+                    "",
+                    "`penstock sources include-column` ends that"));
+        }
         List<String> columns = new ArrayList<>(selection.columns(table));
         columns.add(column);
         return Optional.of(Warning.of(
@@ -111,7 +118,7 @@ final class ColumnWarnings {
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(selection.needingFullIdentity(
+        return Optional.of(selection.lackingOldValues(
                 Risk.MISSING_OLD_VALUES,
                 tables -> member.text() + (member.column().isEmpty() ? " is incomplete" : " is always missing")
                         + " in updates of " + NameHints.listed(tables)

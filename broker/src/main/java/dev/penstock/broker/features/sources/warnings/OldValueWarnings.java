@@ -228,12 +228,12 @@ final class OldValueWarnings {
             Function<List<TableName>, String> text,
             String alternative) {
         return affected(action, isAffected)
-                .map(tables -> selection.needingFullIdentity(Risk.MISSING_OLD_VALUES, text, alternative, tables));
+                .map(tables -> selection.lackingOldValues(Risk.MISSING_OLD_VALUES, text, alternative, tables));
     }
 
     private Optional<Warning> ofUnchanged(Predicate<TableName> isAffected, Function<List<TableName>, String> text) {
         return affected(Action.UPDATE, table -> !selection.published.wholeRows() && isAffected.test(table))
-                .map(tables -> selection.needingFullIdentity(
+                .map(tables -> selection.lackingOldValues(
                         Risk.MISSING_LARGE_VALUES,
                         text,
                         "With `penstock sources update --whole-rows` the source reads such values from the table",

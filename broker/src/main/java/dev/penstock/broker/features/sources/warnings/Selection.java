@@ -10,7 +10,9 @@ import dev.penstock.expressions.RowMember;
 import dev.penstock.expressions.Where;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.IdentityAdvice;
 import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.ReplicaIdentities;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.LinkedHashSet;
@@ -30,7 +32,7 @@ final class Selection {
     private static final List<Action> OF_ROWS = List.of(Action.INSERT, Action.UPDATE, Action.READ);
 
     static final Set<String> MESSAGE_COLUMNS = Set.of("", "prefix", "content", "transactional", "encoding");
-    private static final int MAX_STATEMENTS = 20;
+    private static final int MAX_TABLES_IN_SQL = 20;
 
     final GroupFilter filter;
     final TableFilter tableFilter;
@@ -45,6 +47,9 @@ final class Selection {
 
     private final List<String> actions;
 
+    /** The tables as the reader has written them, with the names of partitioned tables. */
+    private final TableFilter writtenTables;
+
     Selection(EventFilter written, GroupFilter filter, Published published) {
         this(written, filter, published, false);
     }
@@ -57,6 +62,7 @@ final class Selection {
         this.published = ofSource.seenBy(selecting);
         this.asked = filter.where().map(Where::askedNames).orElse(AskedNames.NONE);
         this.actions = written.actions();
+        this.writtenTables = new TableFilter(written.tables());
         Stream<String> names = selecting.isOpen()
                 ? published.columns().keySet().stream()
                 : selecting.named().stream().map(TableName::text).distinct().filter(published.columns()::containsKey);
@@ -168,23 +174,31 @@ final class Selection {
         return members;
     }
 
-    /** Makes a warning that REPLICA IDENTITY FULL ends, with the statements for the first tables. */
-    Warning needingFullIdentity(
+    /** Makes a warning that old values end. It has the guard's statements for the first tables, or else the guard's obstacle. */
+    Warning lackingOldValues(
             Risk risk, Function<List<TableName>, String> cause, String alternative, List<TableName> lacking) {
-        boolean partitioned = lacking.stream()
-                .map(table -> published.facts().tables().get(table.text()))
-                .anyMatch(facts -> facts != null && facts.partitioned());
-        String sql = lacking.stream()
-                .limit(MAX_STATEMENTS)
-                .map(table -> "ALTER TABLE " + table.sql() + " REPLICA IDENTITY FULL")
-                .collect(Collectors.joining("; "));
+        ReplicaIdentities identities = published.facts().identities();
+        List<String> wholes = lacking.stream()
+                .map(table -> identities.wholeOf(table, writtenTables).text())
+                .distinct()
+                .toList();
+        List<IdentityAdvice> advice = wholes.stream()
+                .map(table -> identities.toFull().getOrDefault(table, IdentityAdvice.NONE))
+                .toList();
+        Optional<String> obstacle =
+                advice.stream().flatMap(one -> one.obstacles().stream()).findFirst();
         return Warning.of(
-                new Hazard(
-                        risk,
-                        cause.apply(lacking),
-                        sql + (partitioned ? " -- and the same for each partition" : ""),
-                        alternative,
-                        lacking.stream().map(TableName::text).toList()),
+                obstacle.map(text -> Hazard.of(
+                                risk, cause.apply(lacking), alternative.isEmpty() ? text : text + ". " + alternative))
+                        .orElseGet(() -> new Hazard(
+                                risk,
+                                cause.apply(lacking),
+                                IdentityAdvice.ofAll(advice.stream()
+                                                .limit(MAX_TABLES_IN_SQL)
+                                                .toList())
+                                        .sql(),
+                                alternative,
+                                wholes)),
                 lacking.stream().map(table -> cause.apply(List.of(table))).collect(Collectors.toSet()));
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -92,21 +93,25 @@ final class TableWarnings {
     private Warning explained(TableName table) {
         Unpublished found = facts.unpublished().getOrDefault(table.text(), new Unpublished(Kind.TABLE, ""));
         String name = "table " + table.text();
-        String alter = "ALTER TABLE " + table.sql();
-        String add = facts.alter() + " ADD TABLE " + table.sql();
+        String argument = Words.tableArgument(table.exactText());
+        // The guard has not looked at a table that is not published, but these commands ask it.
         return switch (found.kind()) {
-            case TABLE -> cured(name + " is not published", add);
-            case WITHOUT_IDENTITY ->
-                cured(
-                        name
-                                + " is not published, and has no replica identity, without which Postgres refuses updates and"
-                                + " deletes of a published table",
-                        alter + " REPLICA IDENTITY FULL; " + add);
+            case TABLE ->
+                Warning.of(
+                        Risk.UNKNOWN_NAMES,
+                        name + " is not published",
+                        "",
+                        "`penstock sources add-table SOURCE " + argument + "` publishes it");
             case UNLOGGED ->
-                cured(
+                Warning.of(
+                        Risk.UNKNOWN_NAMES,
                         name + " is not published, because it is unlogged",
-                        alter + " SET LOGGED" + (facts.allTables() ? "" : "; " + add));
-            case NO_TABLE -> cured(table.text() + " is a view or a foreign table, which Postgres cannot publish", "");
+                        "",
+                        "`penstock sources check --table " + argument + "` prints the SQL that helps");
+            case NO_TABLE ->
+                Warning.of(
+                        Risk.UNKNOWN_NAMES,
+                        table.text() + " is a view or a foreign table, which Postgres cannot publish");
             case BY_PARTITIONS ->
                 Warning.of(
                         Risk.UNKNOWN_NAMES,
@@ -114,16 +119,12 @@ final class TableWarnings {
                         facts.alter() + " SET (publish_via_partition_root = true)",
                         "A filter that selects those works as it is");
             case BY_ROOT ->
-                cured(
+                Warning.of(
+                        Risk.UNKNOWN_NAMES,
                         "the changes of the partition " + table.text()
                                 + " are published under the name of its partitioned" + " table"
-                                + NameHints.didYouMean(Optional.of(found.root())),
-                        "");
+                                + NameHints.didYouMean(Optional.of(found.root())));
         };
-    }
-
-    private static Warning cured(String cause, String sql) {
-        return Warning.of(Risk.UNKNOWN_NAMES, cause, sql, "");
     }
 
     /** Prefers a similar table in the same schema to a table in a similar schema, and that to one in any other. */

@@ -31,9 +31,9 @@ final class UnloggedWarnings {
         return asked.map(table -> Warning.of(
                         Risk.MISSED_EVENTS,
                         "the partition " + name + " of " + table.text() + " has no events, because it is unlogged",
-                        unlogged.cure(),
-                        ""))
+                        String.join("; ", unlogged.cure()),
+                        unlogged.obstacle()))
                 .orElseGet(() -> new Warning("table " + name
-                        + " has no events, because it is unlogged. If you need them, run: " + unlogged.cure()));
+                        + " has no events, because it is unlogged. If you need them, " + unlogged.advice()));
     }
 }

@@ -37,7 +37,7 @@ public record Warning(String text, Optional<Hazard> hazard, Set<String> cases) {
                 .orElseGet(() -> new Warning(start + text));
     }
 
-    /** Returns the warning as one that follows from stored tables. Its SQL does not end it until the source is read again. */
+    /** Returns the warning as one that follows from stored tables. Nothing ends it until the source is read again. */
     public Warning asLastSeen() {
         return hazard.map(one -> of(
                         new Hazard(
@@ -45,7 +45,7 @@ public record Warning(String text, Optional<Hazard> hazard, Set<String> cases) {
                                 one.cause()
                                         + ". That follows from the tables as the source has last seen them, because Postgres cannot be asked now",
                                 one.sql(),
-                                one.alternative(),
+                                one.advice(),
                                 List.of()),
                         cases))
                 .orElse(this);

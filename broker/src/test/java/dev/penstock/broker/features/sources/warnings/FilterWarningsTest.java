@@ -46,7 +46,7 @@ class FilterWarningsTest {
                             new Table(ID, List.of("email"), List.of("initial"), true, "", false, List.of(), Map.of())),
                     Map.of(
                             "public.notes", new Unpublished(Kind.TABLE, ""),
-                            "public.links", new Unpublished(Kind.WITHOUT_IDENTITY, ""),
+                            "public.links", new Unpublished(Kind.TABLE, ""),
                             "public.recent", new Unpublished(Kind.NO_TABLE, ""),
                             "public.orders_1", new Unpublished(Kind.BY_ROOT, "public.orders"))),
             List.of(),
@@ -78,9 +78,9 @@ class FilterWarningsTest {
             tenant_*.bils   | `` | ``                          | did you mean tenant_*.bills?
             shop_*.bills    | `` | ``                          | shop_*.bills matches no published table
             public."ord*"   | `` | ``                          | "ord*" is not published
-            *.notes         | `` | ``                          | ADD TABLE "public"."notes"
-            public.notes    | `` | ``                          | ALTER PUBLICATION "pub" ADD TABLE "public"."notes"
-            public.links    | `` | ``                          | REPLICA IDENTITY FULL; ALTER PUBLICATION
+            *.notes         | `` | ``                          | add-table SOURCE public.notes
+            public.notes    | `` | ``                          | add-table SOURCE public.notes
+            public.links    | `` | ``                          | add-table SOURCE public.links
             public.recent   | `` | ``                          | is a view
             public.orders_1 | `` | ``                          | did you mean public.orders?
             ``              | `` | metadata.table == 'ordres'  | did you mean 'orders'?
@@ -93,9 +93,9 @@ class FilterWarningsTest {
             public.users    | `` | record.email != ''          | ADD TABLE ONLY "public"."users" ("id", "name", "email")
             public.users    | `` | record.initial == 'a'       | generated column
             public.orders public.users | `` | record.name == 'a' | no column name in public.orders
-            public.orders   | `` | has(changes.status)         | ALTER TABLE "public"."orders" REPLICA IDENTITY FULL
-            ``              | `` | changes.status == 'new'     | ALTER TABLE "public"."orders" REPLICA IDENTITY FULL
-            tenant_*.bills  | `` | has(changes.total)          | Run: ALTER TABLE "tenant_2"."bills" REPLICA IDENTITY FULL
+            public.orders   | `` | has(changes.status)         | replica-identity --table public.orders
+            ``              | `` | changes.status == 'new'     | replica-identity --table public.orders
+            tenant_*.bills  | `` | has(changes.total)          | replica-identity --table tenant_2.bills
             public.orders   | `` | record.status == 'paid'     | action delete of public.orders
             ``              | `` | record.status == 'paid'     | action delete of public.orders
             *.bills         | `` | record.total > 1            | action delete of tenant_2.bills,

@@ -62,7 +62,7 @@ class TransformNamesTest {
             {'body':'record.nmae'}                     | UNKNOWN  | ^
             {'body':'record.password','exclude':{'*.*':['password']}} | UNKNOWN | in transform.body
             {'exclude':{'public.invoices':['iban']}}   | NOT_YET  | was not found in the database
-            {'exclude':{'public.user':['iban']}}       | NOT_YET  | ADD TABLE
+            {'exclude':{'public.user':['iban']}}       | NOT_YET  | sources add-table
             {'exclude':{'shop_*.*':['iban']}}          | NOT_YET  | matches no published table
             {'exclude':{'*.*':['iban']}}               | NOT_YET  | there is no column iban
             {'rename':{'*.*':{'name':'id'}}}           | FAILS    | id and name of public.users would both be named id

@@ -67,7 +67,8 @@ class UnchangedValuesTest {
                 .singleElement()
                 .asString()
                 .contains("This can happen to " + ORDERS + " (" + columns + ").")
-                .endsWith("Run: ALTER TABLE \"public\".\"Orders\" REPLICA IDENTITY FULL");
+                .contains("`penstock sources replica-identity --table public.Orders` helps")
+                .doesNotContain("ALTER");
         assertThat(Warning.tables(warnings)).containsExactly(ORDERS);
     }
 

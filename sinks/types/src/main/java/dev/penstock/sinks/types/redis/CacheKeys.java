@@ -29,7 +29,7 @@ record CacheKeys(String prefix, Optional<Function<SinkEvent, String>> expression
                         .filter(table -> !table.key().isEmpty() && !table.key().equals(event.keyColumns()))
                         .isPresent()) {
             throw new InvalidEventException(
-                    "the delete lacks the primary key, because the replica identity is another index; give the table REPLICA IDENTITY DEFAULT or FULL, delete the row's key in Redis, and skip this event");
+                    "the delete lacks the primary key, because the replica identity is another index; run penstock sources replica-identity for the table, delete the row's key in Redis, and skip this event");
         }
         List<String> values = new ArrayList<>();
         JsonSlice.of(event.key())

@@ -95,7 +95,7 @@ final class ElasticsearchErrors {
         if (doc.path("found").asBoolean()) {
             return Outcome.misconfigured(
                     Failure.of("the index stores no _source, so unchanged large values cannot be kept; use an"
-                            + " index with _source, or set REPLICA IDENTITY FULL on the table"));
+                            + " index with _source, or run penstock sources replica-identity for the table"));
         }
         return type.equals("security_exception") ? STATUSES.of(403, type, 0) : cannotNow(type);
     }

@@ -230,7 +230,7 @@ final class ElasticsearchIndexes {
                 throw new RequestFailed(
                         Outcome.invalid(
                                 "the index leaves the field " + field + " out of _source, so an update that"
-                                        + " does not change it would erase it; set REPLICA IDENTITY FULL on the table, skip this event and backfill its row"));
+                                        + " does not change it would erase it; run penstock sources replica-identity for the table, skip this event and backfill its row"));
             }
         }
     }

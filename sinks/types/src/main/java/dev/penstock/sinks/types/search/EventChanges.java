@@ -161,7 +161,7 @@ final class EventChanges {
             found.add(path);
         } else {
             throw new InvalidEventException("the body needs a large value that the update did not change, and that the"
-                    + " event therefore lacks; set REPLICA IDENTITY FULL on the table");
+                    + " event therefore lacks; run penstock sources replica-identity for the table");
         }
     }
 

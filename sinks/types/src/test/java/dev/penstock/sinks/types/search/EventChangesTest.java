@@ -82,6 +82,6 @@ class EventChangesTest {
                 .put("row", Documents.parse(event.json()).path("record").toString()));
         SinkEvent update = rows.update("{'id':1}", "large");
 
-        assertInvalid(bodyBy(asText), Rows.withBody(update, asText.apply(update)), "REPLICA IDENTITY FULL");
+        assertInvalid(bodyBy(asText), Rows.withBody(update, asText.apply(update)), "sources replica-identity");
     }
 }
