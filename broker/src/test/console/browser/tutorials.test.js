@@ -195,11 +195,8 @@ async function streamWithPulse({tab, url, node, context}) {
     await unfold(tab, 'More settings');
     await tick(tab, /^Prisma Pulse/);
     await press(tab, 'Create the group');
-    await sees(tab, 'Nothing was saved, because the results would be wrong.');
-    await tab.getByRole('button', {name: 'Set REPLICA IDENTITY FULL…'}).last().click();
-    await press(tab, 'Run the SQL');
-    await tab.getByRole('button', {name: 'Run the SQL'}).waitFor({state: 'detached'});
-    await press(tab, 'Create the group');
+    await sees(tab, 'Before it is saved, Postgres has to send the old values of public.orders.');
+    await press(tab, 'Run the SQL and save');
     await generateKey(tab);
     await type(tab, 'Prisma model', 'Order');
     await sees(tab, 'prisma.order.stream');

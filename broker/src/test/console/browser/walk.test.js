@@ -57,7 +57,7 @@ async function consume(tab, url) {
     await sees(tab, 'penstock groups create billing --stream main --table public.invoices --where \'record.amount > 100\'');
     await assertAccessible(tab);
     await press(tab, 'Create the group');
-    await sees(tab, 'Nothing was saved, because the results would be wrong.');
+    await sees(tab, 'Before it is saved, Postgres has to send the old values of public.invoices.');
     await assertAccessible(tab);
     await tick(tab, /^Accept the risk missing_old_values/);
     await sees(tab, '--accept missing_old_values');

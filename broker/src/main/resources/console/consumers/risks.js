@@ -1,6 +1,6 @@
 // A refusal because of risks, with the offer to cure them and a checkbox that accepts each.
 import {useState} from 'preact/hooks';
-import {warningsOf} from '../sources/old-values.js';
+import {oldValuesStep, warningsOf} from '../sources/old-values.js';
 import {Code} from '../ui/code.js';
 import {checkbox} from '../ui/form.js';
 import {h} from '../ui/h.js';
@@ -42,9 +42,10 @@ export function useRisks(stream, stored = []) {
     /** @param {import('../api/http.js').ApiError | undefined} error */
     function failure(error) {
         const risks = error?.risks ?? [];
+        const shown = risks.every((one) => one.needs_full_identity.length > 0) ? oldValuesStep : causes;
         const names = [...new Set([...ticked, ...risks.map(({risk}) => risk)])].toSorted();
         return [
-            risks.length > 0 ? causes(stream, risks) : problem(error),
+            risks.length > 0 ? shown(stream, risks) : problem(error),
             names.length > 0 && h('div.stack.close', names.map((name) => checkbox(`Accept the risk ${name}`, ticked.includes(name),
                 (isOn) => setTicked(isOn ? [...ticked, name] : ticked.filter((other) => other !== name)), MEANINGS[name]))),
         ];

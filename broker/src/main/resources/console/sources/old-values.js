@@ -1,5 +1,5 @@
 // The offer to let Postgres send the old values of rows. It is no dialog, because it also stands within forms and dialogs.
-import {useState} from 'preact/hooks';
+import {useRef, useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useQuery} from '../api/hooks.js';
 import {send} from '../api/http.js';
@@ -14,25 +14,35 @@ import {useRunner} from '../ui/runner.js';
 import {isolated, prose} from '../ui/text.js';
 import {script, useOtherRole} from './report.js';
 
-/** @type {Component<{source: string, tables: string[], onClose: () => void}>} */
-export const FullIdentity = component(({source, tables, onClose}) => {
+/**
+ * The statements with their estimate, and the button that runs them. With `sendsForm` it then sends the form that it stands in.
+ * @type {Component<{source: string, tables: string[], onClose?: () => void, sendsForm?: boolean}>}
+ */
+export const FullIdentity = component(({source, tables, onClose, sendsForm}) => {
     const [roleFields, role] = useOtherRole(() => run(apply));
     const preview = useQuery(actions.setFullIdentity(source, tables, undefined, true));
     const {busy, error, run} = useRunner();
+    const element = useRef(/** @type {HTMLDivElement | null} */ (null));
     /** @param {() => boolean} isShown */
     async function apply(isShown) {
         const action = actions.setFullIdentity(source, tables, role);
         const result = await send(action);
-        if (isShown()) {
-            onClose();
-        }
         announce(action, outcomes.oldValuesSet(tables, result));
+        if (isShown()) {
+            onClose?.();
+            if (sendsForm) {
+                element.current?.closest('form')?.requestSubmit();
+            }
+        }
     }
-    return h('div.stack',
-        loaded(preview, ({cost, statements}) => [h('p', prose(sentence(cost))), Code({label: 'SQL', text: script(statements)})]),
+    return h('div.stack', {ref: element},
+        loaded(preview, ({cost, statements, needs_owner: needsOwner}) => [
+            h('p', prose(sentence(cost))), Code({label: 'SQL', text: script(statements)}),
+            needsOwner && h('p', 'The role of the source does not own the tables. Run the SQL as their owner, or name that role below.')]),
         roleFields, problem(error),
-        h('div.actions', button({label: 'Leave it', onClick: onClose}),
-            button({label: 'Run the SQL', look: 'primary', busy, refusal: obstacleOf(preview), onClick: () => run(apply)})));
+        h('div.actions', onClose && button({label: 'Leave it', onClick: onClose}),
+            button({label: sendsForm ? 'Run the SQL and save' : 'Run the SQL', look: 'primary', busy, refusal: obstacleOf(preview),
+                onClick: () => run(apply)})));
 });
 
 /** @type {Component<{source: string, tables: string[]}>} */
@@ -47,6 +57,15 @@ const Offer = component(({source, tables}) => {
 
 /** Other words at the beginning of a warning can be names. @param {string} word */
 const capitalized = (word) => word.charAt(0).toUpperCase() + word.slice(1);
+
+/** The one step that ends a refusal, in its place. @param {string} stream @param {Api.RefusedRisk[]} risks */
+export function oldValuesStep(stream, risks) {
+    const tables = [...new Set(risks.flatMap((one) => one.needs_full_identity))];
+    return notice('warn', h('div.stack.close',
+        h('strong', isolated(`Before it is saved, Postgres has to send the old values of ${listed(tables)}.`)),
+        risks.map(({cause, alternative}) => h('p', prose(sentence(alternative ? `${cause}. ${alternative}` : cause)))),
+        FullIdentity({source: stream, tables, sendsForm: true})));
+}
 
 /** The warnings about a group, with the offer if old values would help. @param {string} stream @param {...(Api.Warned | undefined)} all */
 export function warningsOf(stream, ...all) {
