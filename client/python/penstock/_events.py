@@ -39,7 +39,7 @@ class Event:
 
     @property
     def unchanged(self) -> list[str]:
-        """The columns whose large value an update did not change. In `record` it can be newer, or missing."""
+        """The columns whose large value an update did not change. In `record` it can be missing."""
         return cast(list[str], self.json["unchanged"])
 
     @property

@@ -30,7 +30,7 @@ async function changeColumn(tab, verb) {
     await press(tab, `${verb} a column of public.staff`);
     assert.deepEqual(await tab.getByLabel('Column', {exact: true}).getByRole('option').allInnerTexts(), ['Choose one', 'pin']);
     await tab.getByLabel('Column', {exact: true}).selectOption('pin');
-    await sees(tab, 'ALTER PUBLICATION');
+    await sees(tab, 'arlier events');
     await confirm(tab, `${verb} the column`);
 }
 
@@ -40,9 +40,6 @@ async function excludeAndInclude(tab) {
     await changeColumn(tab, 'Exclude');
     await sees(tab.getByRole('row', {name: /public.staff/}), 'Excluded: pin');
     await assertAccessible(tab);
-    await press(tab, 'Old values of public.staff');
-    await seesRefused(tab, 'Run the SQL');
-    await confirm(tab, 'Leave it');
     await changeColumn(tab, 'Include');
     await tab.getByText('Excluded: pin').waitFor({state: 'detached'});
 }

@@ -244,14 +244,14 @@ onANode('the console without a source', {
         await sees(tab.getByRole('row', {name: /public\.notes/}), 'Done');
     },
 
-    async 'should leave a column out of the publication'(tab) {
+    async 'should exclude a column'(tab) {
         await visit(tab, '#/sources/main?tab=tables');
         await press(tab, 'Exclude a column of public.notes');
         await tab.getByRole('dialog').getByRole('combobox').selectOption('secret');
-        await sees(tab.getByRole('dialog'), /ADD TABLE ONLY/);
+        await sees(tab.getByRole('dialog'), /drops the values/);
         await assertAccessible(tab);
         await press(tab, 'Exclude the column');
-        await wasTold(tab, /no longer reaches Penstock/);
+        await wasTold(tab, /stores no further value/);
     },
 
     'should limit the retention, edit groups, rotate a key, resync after a gap and accept a loss':

@@ -15,7 +15,6 @@ it('should report no success for what has changed nothing', () => {
     const statements = [
         outcomes.created({name: 'a', existed: true}), outcomes.dropped('a', 0, 1), outcomes.redriven('a', 0),
         outcomes.retried({retried: 0}), outcomes.consumed(0, 0), outcomes.lossAccepted('a', {accepted: 0}),
-        outcomes.published('t', {applied: []}), outcomes.excluded('t', 'c', some({statements: []})),
         outcomes.oldValuesSet(['t'], some({statements: []})), outcomes.backfillState(some({state: 'done'}), 'canceled'),
         outcomes.backfillState(some({state: 'running', existed: true}), 'running'), outcomes.replayState('a', some({state: 'done'})),
         outcomes.verificationState(some({running: null, last: {state: 'equal'}})),

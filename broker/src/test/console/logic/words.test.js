@@ -3,6 +3,7 @@ import {it} from 'node:test';
 import {can, destinationStatus, groupStatus, showsDeadLetters} from '../../../main/resources/console/logic/consumers.js';
 import {bytes, count, rate, seconds, UNKNOWN} from '../../../main/resources/console/logic/format.js';
 import {agreement, happenings, health} from '../../../main/resources/console/logic/health.js';
+import {ticking} from '../../../main/resources/console/logic/names.js';
 import {allows} from '../../../main/resources/console/logic/scopes.js';
 
 /** @param {string | null} leader @param {...Api.Node['role']} roles of n1, n2 and so on */
@@ -69,4 +70,14 @@ it('should not call a group well or paused while its destination has a fault', (
     assert.equal(groupStatus({...group, state: 'paused'}, 0, alerts).word, 'Disabled');
     assert.equal(groupStatus({...group, name: 'other'}, 0, alerts).word, 'Caught up');
     assert.equal(groupStatus(group, 0, alerts.map((alert) => ({...alert, code: 'work_stalled'}))).word, 'Stalled');
+});
+
+it('unticks a partitioned table with one of its partitions, because it would bring them all', () => {
+    const tables = [['days', null], ['may', 'days'], ['may1', 'may'], ['june', 'days'], ['users', null]]
+        .map(([name, parent]) => ({name: String(name), partition_of: parent}));
+    const all = ticking(tables, ['users'], 'days', true);
+
+    assert.deepEqual(all, ['users', 'days', 'may', 'may1', 'june']);
+    assert.deepEqual(ticking(tables, all, 'may1', false), ['users', 'june']);
+    assert.deepEqual(ticking(tables, all, 'days', false), ['users']);
 });

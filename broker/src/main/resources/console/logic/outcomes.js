@@ -149,15 +149,14 @@ export function documentsState({state, problem}, text) {
 }
 
 /** @param {string} table @param {{applied: string[]}} result @returns {Statement} */
-export const published = (table, {applied}) => (applied.length > 0 ? `${table} is published.` : note(`${table} was published already.`));
+export const published = (table, {applied}) => (applied.length > 0
+    ? `${table} is published.` : `The source stores ${table}, which was published already.`);
 
-/** @param {string} table @param {string} column @param {Api.ExcludedColumns} result @returns {Statement} */
-export const excluded = (table, column, {statements}) => (statements.length > 0
-    ? `${column} of ${table} no longer reaches Penstock.` : note(`The publication left out ${column} of ${table} already.`));
+/** @param {string} table @param {string} column @returns {Statement} */
+export const excluded = (table, column) => `The source stores no further value of ${column} of ${table}.`;
 
 /** @type {typeof excluded} */
-export const included = (table, column, {statements}) =>
-    (statements.length > 0 ? `${column} of ${table} reaches Penstock from now on.` : `${column} of ${table} was published already.`);
+export const included = (table, column) => `The source stores ${column} of ${table} from now on.`;
 
 /** @param {string[]} tables @param {Api.FullIdentity} result @returns {Statement} */
 export const oldValuesSet = (tables, {statements}) => (statements.length > 0

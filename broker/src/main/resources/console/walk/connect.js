@@ -7,6 +7,7 @@ import {useForm, useQuery, useSettled, useStore} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {href} from '../logic/address.js';
 import {count, counted} from '../logic/format.js';
+import {ticking} from '../logic/names.js';
 import * as outcomes from '../logic/outcomes.js';
 import {hasPassword, storableUrl} from '../logic/shell.js';
 import {amend, go} from '../shell/router.js';
@@ -16,7 +17,7 @@ import {matching, tableList} from '../sources/tables.js';
 import {adminButton, announce} from '../ui/action.js';
 import {button} from '../ui/button.js';
 import {equivalent} from '../ui/code.js';
-import {checkbox, Field, fieldRow, form, NAME_PATTERN, toggled} from '../ui/form.js';
+import {checkbox, Field, fieldRow, form, NAME_PATTERN} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure, empty, loaded, notice, PageHead, problem, working} from '../ui/layout.js';
 import {useRunner} from '../ui/runner.js';
@@ -110,7 +111,7 @@ const Picker = component(({tables, chosen, onChange}) => {
                 onClick: () => onChange([...new Set([...chosen, ...sound])])}),
             button({label: 'Tick none', small: true, onClick: () => onChange([])}))),
         tableList(found, ({name}) =>
-            checkbox(isolated(name), chosen.includes(name), (checked) => onChange(toggled(chosen, name, checked)))),
+            checkbox(isolated(name), chosen.includes(name), (checked) => onChange(ticking(tables, chosen, name, checked)))),
     ];
 });
 
@@ -169,7 +170,7 @@ const TableChoice = component(({database, fields: {slots, slot, publication, tic
                     Field({label: 'Slot', value: slot, onInput: (text) => set({slot: text}), code: true,
                         hint: 'It must use the plugin pgoutput.'}),
                     Field({label: 'Publication', value: publication, onInput: (text) => set({publication: text, ticked: undefined}),
-                        code: true, hint: 'Penstock stores all of its tables.'})), helpLink('slots', 'Help on slots'))),
+                        code: true, hint: 'Penstock stores only the tables that you tick.'})), helpLink('slots', 'Help on slots'))),
             lacksPublication && notice('info', missing),
             !missing && [Verdict({database: source, refused, onFixed: again, key: `${round} ${refused}`}),
                 disclosure('Show the equivalent command', equivalent(actions.addSource(source)))],

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Settings of the Postgres database to read. The same on all nodes, because the leader connects to it.
  *
- * @param tables tables for a publication that Penstock creates
+ * @param tables the tables that the source stores, and from which a missing publication is created
  * @param capture the keys that {@code CaptureSettings} defines
  */
 public record SourceSettings(
@@ -53,7 +53,7 @@ public record SourceSettings(
 
         @ConfigKey(
                 key = "tables",
-                doc = "Tables or patterns for a publication that Penstock creates. Change an existing one in SQL.",
+                doc = "The tables or patterns that the source stores, by default its whole publication. A missing publication is created from them.",
                 pattern = SourceSettings.TABLE,
                 patternInWords = SourceSettings.TABLE_IN_WORDS)
         List<String> tables,

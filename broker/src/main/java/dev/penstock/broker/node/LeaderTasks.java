@@ -1,5 +1,6 @@
 package dev.penstock.broker.node;
 
+import dev.penstock.broker.features.sources.ExcludedColumnsTask;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.base.ports.LeaderView;
@@ -172,7 +173,8 @@ public final class LeaderTasks implements AutoCloseable {
         tasks = List.of(
                 new RepeatedProposal(new HistoryTask(cluster, state), submitter, state, scheduler, term),
                 new RepeatedProposal(new NewSourceTask(state.formedAtLevel()), submitter, state, scheduler, term),
-                new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),
+                new RepeatedProposal(new ExcludedColumnsTask(sources), submitter, state, scheduler, term),
+new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new RetentionTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new VersionRetentionTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new DiskShareTask(diskShares), submitter, state, scheduler, term),

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.doctor;
 
+import java.util.Map;
 import dev.penstock.storage.model.IdentityAdvice;
 import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.RejectedWrites;
@@ -248,8 +249,14 @@ public record DatabaseState(
      *
      * @param looseKeys key columns that ordered groups ignore, because equal values can have different texts
      * @param largeBigints bigint columns with values beyond 2^53, as far as the statistics show
+     * @param unreadable by table, why the query for the large values that an update has not changed fails
      */
-    public record Values(List<String> looseKeys, List<String> largeBigints) {
+    public record Values(List<String> looseKeys, List<String> largeBigints, Map<String, String> unreadable) {
+
+        public Values(List<String> looseKeys, List<String> largeBigints) {
+            this(looseKeys, largeBigints, Map.of());
+        }
+
         public Values {
             looseKeys = List.copyOf(looseKeys);
             largeBigints = List.copyOf(largeBigints);

@@ -1,5 +1,7 @@
 package dev.penstock.replicator.doctor;
 
+import dev.penstock.base.settings.CaptureSettings;
+import java.util.Map;
 import dev.penstock.replicator.doctor.DatabaseState.Replication;
 import dev.penstock.replicator.doctor.DatabaseState.Role;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
@@ -74,6 +76,14 @@ final class RoleChecks {
             if (!table.maySelect()) {
                 grants.add("GRANT SELECT ON " + SqlText.table(table.name()) + " TO " + role);
             }
+        }
+        Map<String, String> unreadable = database.values().unreadable();
+        if (lacking.isEmpty() && !unreadable.isEmpty() && target.options().getOrDefault(CaptureSettings.WHOLE_ROWS)) {
+            return Finding.warn(
+                    Check.SELECT_PRIVILEGE,
+                    ListText.some(unreadable.entrySet().stream().map(table -> table.getKey() + " cannot be read, because " + table.getValue()).toList()),
+                    "the source reads the large values that an update has not changed, and events lack them if that fails",
+                    Fix.byHand("remove the cause, or run penstock sources replica-identity for these tables"));
         }
         if (lacking.isEmpty()) {
             return database.tables().isEmpty()

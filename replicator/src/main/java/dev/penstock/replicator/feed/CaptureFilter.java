@@ -1,5 +1,8 @@
 package dev.penstock.replicator.feed;
 
+import java.util.Optional;
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.StreamTables;
@@ -31,6 +34,9 @@ public final class CaptureFilter {
     /** By oid, each name that a table or one of its ancestors has had in the stream. */
     private final Map<Integer, Set<TableName>> formerNames = new HashMap<>();
 
+    /** The ancestors of each partition that the stream has had, with the names of its columns. */
+    private final Set<Map.Entry<List<TableVersion.Ancestor>, Set<String>>> families = new HashSet<>();
+
     /** @param named the tables of the source's setup. A source without any stores its whole publication. */
     public CaptureFilter(List<String> named, SourceDefinition definition, StreamTables versions) {
         this.definition = definition;
@@ -50,6 +56,9 @@ public final class CaptureFilter {
                 ofTable.add(version.name());
                 version.ancestors().forEach(ancestor -> ofTable.add(ancestor.name()));
                 formerNames.put(version.origin().oid(), ofTable);
+if (!version.ancestors().isEmpty()) {
+ families.add(Map.entry(version.ancestors(), version.columns().stream().map(TableColumn::name).collect(Collectors.toSet())));
+}
                 version.ancestors()
                         .forEach(ancestor -> formerNames
                                 .computeIfAbsent(ancestor.oid(), _ -> new HashSet<>())
@@ -84,6 +93,32 @@ public final class CaptureFilter {
         return namesOf(table.oid(), table.name(), table.ancestors());
     }
 
+    /** @param now the table in the catalog, which can be several migrations ahead of the announcement */
+    public Set<TableName> namesOf(Relation announced, Optional<TableShape> now) {
+        Set<TableName> all = new HashSet<>(namesOf(announced.oid(), new TableName(announced.schema(), announced.name()), List.of()));
+        now.ifPresent(table -> all.addAll(namesOf(table)));
+        boolean isPublished = now.filter(table -> table.membership().terms() != 0 || table.membership().isUnnamed()).isPresent();
+        if (!isPublished && !formerNames.containsKey(announced.oid())) {
+            all.addAll(rootsWithColumnsOf(announced));
+        }
+        return all;
+    }
+
+    /** Only its columns tell the root of a partition that was dropped or detached before the source has seen it. */
+    private Set<TableName> rootsWithColumnsOf(Relation relation) {
+        Set<TableName> roots = new HashSet<>();
+        for (Map.Entry<List<TableVersion.Ancestor>, Set<String>> family : families) {
+            TableVersion.Ancestor parent = family.getKey().getFirst();
+            Set<TableName> above = namesOf(parent.oid(), parent.name(), family.getKey());
+            Set<String> columns = relation.columns().stream().map(Relation.Column::name).collect(Collectors.toCollection(HashSet::new));
+            excludedFrom(above).stream().map(ExcludedColumn::column).filter(name -> !family.getValue().contains(name)).forEach(columns::remove);
+            if (columns.equals(family.getValue())) {
+                roots.addAll(above);
+            }
+        }
+        return roots;
+    }
+
     public boolean takes(Set<TableName> namesOfTable) {
         return names.isEmpty() || namesOfTable.stream().anyMatch(tables::wants);
     }
@@ -92,6 +127,11 @@ public final class CaptureFilter {
         return namesOfTable.stream()
                 .flatMap(name -> excluded.getOrDefault(name, List.of()).stream())
                 .toList();
+    }
+
+    /** Returns whether the definition excludes columns from this table itself, and not only from an ancestor. */
+    public boolean hasOwnExclusions(TableShape table) {
+        return !excluded.isEmpty() && !excludedFrom(namesOf(table.oid(), table.name(), List.of())).isEmpty();
     }
 
     /** Returns whether the definition says that the table is to have REPLICA IDENTITY FULL. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param leaves the table itself, or its partitions
  * @param hidesRows whether row security applies to the source's role
  * @param rejections the writes that Postgres rejects once the table is published, with its partitions and children
+ * @param sourceNamesTables true if it is not enough to add a table to the publication
  */
 public record RelatedTable(
         TableName name,
@@ -25,7 +26,7 @@ public record RelatedTable(
         List<Leaf> leaves,
         boolean hasSchemaPrivilege,
         boolean hidesRows,
-        List<RejectedWrites> rejections) {
+        List<RejectedWrites> rejections, boolean sourceNamesTables) {
 
     /**
      * @param readable whether the source's role may select it

@@ -15,6 +15,9 @@ public abstract sealed class SourceFault extends Exception implements Failure.Ca
     /** Code of a {@link Stop} at a change that is too large to be sent or stored. */
     public static final String TOO_LARGE = "event_too_large";
 
+    /** The code of a stop at a change whose key has an excluded column. */
+    public static final String KEY_EXCLUDED = "key_excluded";
+
     /** Code of a change with text that has no UTF-8. */
     public static final String NOT_CONVERTIBLE = "event_not_convertible";
 

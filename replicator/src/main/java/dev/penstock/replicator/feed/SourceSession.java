@@ -1,5 +1,6 @@
 package dev.penstock.replicator.feed;
 
+import java.util.stream.Stream;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.model.Lsn;
@@ -188,6 +189,11 @@ public interface SourceSession extends AutoCloseable {
 
         public Coverage(List<String> tables, List<String> uncovered) {
             this(false, tables, uncovered, Map.of(), Map.of(), Map.of(), Map.of(), PublicationFacts.UNKNOWN);
+        }
+
+        public Coverage withUncovered(List<String> more) {
+            List<String> all = Stream.concat(uncovered.stream(), more.stream()).sorted().toList();
+            return more.isEmpty() ? this : new Coverage(known, tables, all, columns, oldValues, oids, children, publication);
         }
 
         /** Returns a sentence for each table whose updates or deletes Postgres refuses because it is published. */

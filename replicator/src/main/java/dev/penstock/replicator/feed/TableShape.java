@@ -1,5 +1,6 @@
 package dev.penstock.replicator.feed;
 
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
@@ -178,6 +179,14 @@ public record TableShape(
         return attributes.stream()
                 .filter(one -> !one.isDropped() && test.test(one))
                 .map(Attribute::name)
+                .toList();
+    }
+
+    /** Returns the entries of a source's definition for the attributes that pass a test and are not dropped. */
+    public List<ExcludedColumn> asExcluded(Predicate<Attribute> test) {
+        return attributes.stream()
+                .filter(one -> !one.isDropped() && test.test(one))
+                .map(one -> new ExcludedColumn(name, one.name(), oid, one.number))
                 .toList();
     }
 

@@ -49,6 +49,7 @@ final class ChangeAssembler {
     private final CommitOrder order;
 
     private final RelationCache relations;
+private final CapturedTables captured;
     private final PartitionIdentities partitions = new PartitionIdentities();
     private final JsonBytes out;
     private final EventLimit limit;
@@ -79,8 +80,7 @@ final class ChangeAssembler {
     ChangeAssembler(
             String slot,
             CommitOrder order,
-            RelationCache relations,
-            JsonBytes out,
+            RelationCache relations, CapturedTables captured, JsonBytes out,
             ConnectionOutput output,
             List<SourceTask> tasks,
             UnchangedToastFetcher toast,
@@ -89,6 +89,7 @@ final class ChangeAssembler {
         this.slot = slot;
         this.order = order;
         this.relations = relations;
+this.captured = captured;
         this.out = out;
         this.limit = output.limit();
         this.batches = output.batches();
@@ -169,20 +170,14 @@ final class ChangeAssembler {
                 partitions.announce(relation);
                 toast.announced(relation);
                 relations.announce(relation, xid);
-                if (!order.isBeforeKnownMessage()) {
+                if (!order.isBeforeKnownMessage() && !captured.skips(relation.oid())) {
                     divergence.announced(relations.table(relation.oid()), commitLsn, xid, nowNanos);
                 }
             }
             case PgOutputMessage.Truncate truncate -> {
                 partitions.truncated();
                 for (int oid : truncate.relations()) {
-                    TableRenderer table = relations.table(oid);
-                    tasks.forEach(task -> task.truncated(table, xid));
-                    if (advance(nowNanos)) {
-                        versions.truncated(table, xid);
-                        versions.before(table, at, commitMicros, xid, nowNanos);
-                        batches.add(context.addTo(table.truncate(at, commitMicros, xid)), nowNanos);
-                    }
+                    truncate(oid, nowNanos);
                 }
             }
             case PgOutputMessage.Logical logical -> logical(logical, feed, nowNanos);
@@ -192,20 +187,34 @@ final class ChangeAssembler {
         }
     }
 
-    private void row(PgOutputMessage.RowChange change, long nowNanos) throws SourceFault, MalformedMessageException {
-        TableRenderer announced = relations.table(change.relation());
-        if (advance(nowNanos)) {
-            add(change, announced, nowNanos);
+    private void truncate(int oid, long nowNanos) throws SourceFault, MalformedMessageException {
+        boolean isNew = advance(nowNanos);
+        if (captured.skips(oid)) {
+            return;
+        }
+        TableRenderer table = relations.table(oid);
+        tasks.forEach(task -> task.truncated(table, xid));
+        if (isNew) {
+            versions.truncated(table, xid);
+            versions.before(table, at, commitMicros, xid, nowNanos);
+            batches.add(context.addTo(table.truncate(at, commitMicros, xid)), nowNanos);
         }
     }
 
-    private void add(PgOutputMessage.RowChange change, TableRenderer announced, long nowNanos)
+    /** A change that the source does not store takes an ordinal too, so that positions do not depend on its definition. */
+    private void row(PgOutputMessage.RowChange change, long nowNanos) throws SourceFault, MalformedMessageException {
+        if (advance(nowNanos) && !captured.skips(change.relation())) {
+            add(change, relations.table(change.relation()), nowNanos);
+        }
+    }
+
+    private void add(PgOutputMessage.RowChange sent, TableRenderer announced, long nowNanos)
             throws SourceFault, MalformedMessageException {
         try {
-            TableRenderer table = relations.current(announced, xid);
+            PgOutputMessage.RowChange change = captured.stored(sent);
+TableRenderer table = relations.current(announced, xid);
             versions.before(table, at, commitMicros, xid, nowNanos);
-            ToastValues values = toastValues(table, change, nowNanos).orElse(null);
-            waiting = values == null ? change : null;
+            ToastValues values = toastValues(table, sent, nowNanos).orElse(null); waiting = values == null ? sent : null;
             if (values == null) {
                 return;
             }
@@ -213,7 +222,8 @@ final class ChangeAssembler {
             ChangeEvent event = table.render(at, commitMicros, xid, change);
             if (suspectsTypes(out.valuesAsText() > asText, nowNanos) && relations.refresh()) {
                 table = relations.table(change.relation());
-                versions.before(table, at, commitMicros, xid, nowNanos);
+change = captured.stored(sent);
+versions.before(table, at, commitMicros, xid, nowNanos);
                 event = table.render(at, commitMicros, xid, change);
             }
             event = values.addTo(event, table, change, limit.maxBytes(), this::storesExactValues);
@@ -236,12 +246,7 @@ final class ChangeAssembler {
         if (!change.lacksValues()) {
             return Optional.of(ToastValues.NONE);
         }
-        Relation relation = table.relation();
-        long membership = versions.versionOf(relation)
-                .map(version -> version.origin().terms().membership())
-                .orElse(0L);
-        return toast.complete(
-                new ToastTable(relation, table.identity(), versions.attributesOf(relation), Set.of(), membership),
+        return toast.complete(captured.asSent(table),
                 change,
                 new PgOutputMessage.Begin(commitLsn, commitMicros, xid),
                 nowNanos);

@@ -39,6 +39,7 @@ final class RelationCache {
     private static final KeyFacts NO_KEY = new KeyFacts(List.of(), false);
 
     private final SourceSession session;
+private final CapturedTables captured;
     private final NumberForms forms;
     private final JsonBytes out;
     private final EventLimit limit;
@@ -66,9 +67,10 @@ final class RelationCache {
     /** Relation of a transaction that the catalog did not show: its new types and keys are unknown. */
     private record Unseen(Relation relation, int xid) {}
 
-    RelationCache(SourceSession session, NumberForms forms, JsonBytes out, EventLimit limit) {
+    RelationCache(SourceSession session, CapturedTables captured, NumberForms forms, JsonBytes out, EventLimit limit) {
         this.limit = limit;
         this.session = session;
+this.captured = captured;
         this.forms = forms;
         this.out = out;
     }
@@ -85,7 +87,7 @@ final class RelationCache {
         } else {
             unseen.put(relation.oid(), new Unseen(relation, xid));
         }
-        lookUp(relation);
+        lookUp(relation, xid);
         if (partitioned.contains(relation.oid())) {
             lookUpNames(List.of(relation.oid()));
         }
@@ -96,7 +98,11 @@ final class RelationCache {
         return announced;
     }
 
-    private void lookUp(Relation relation) throws SourceFault, EventTooLargeException {
+    private void lookUp(Relation sent, int xid) throws SourceFault, EventTooLargeException {
+        Relation relation = captured.announce(sent, xid).orElse(null);
+        if (relation == null) {
+            return;
+        }
         List<Integer> unknown = relation.columns().stream()
                 .map(Relation.Column::type)
                 .filter(type -> Integer.compareUnsigned(type, TypeRenderers.FIRST_ASSIGNED_OID) >= 0)
@@ -210,7 +216,7 @@ final class RelationCache {
         for (Unseen one : List.copyOf(unseen.values())) {
             if (session.awaitSeen(one.xid(), 0).sees(one.xid())) {
                 unseen.remove(one.relation().oid());
-                lookUp(one.relation());
+                lookUp(one.relation(), one.xid());
                 seen = true;
             }
         }

@@ -175,8 +175,7 @@ final class SourceOpener {
             throw new SourceFault.Retry(
                     "publication_missing",
                     "publication '" + config.publication()
-                            + "' does not exist and no tables are configured to create it from: name tables, or run"
-                            + " CREATE PUBLICATION \"" + config.publication() + "\" FOR TABLE …");
+                            + "' does not exist and no tables are configured to create it from: name tables, or let penstock doctor --table print the SQL for it");
         }
     }
 

@@ -101,10 +101,11 @@ final class StreamingRun {
         this.batches = output.batches();
         this.tasks = tasks;
         this.toast = new UnchangedToastFetcher(config.readsWholeRows(), session, feed);
-        this.changes = new ChangeAssembler(
+        CapturedTables captured = new CapturedTables(config.capture(), session, output.versions());
+this.changes = new ChangeAssembler(
                 config.slot(),
                 order,
-                new RelationCache(session, config.numbers(), out, output.limit()),
+                new RelationCache(session, captured, config.numbers(), out, output.limit()), captured,
                 out,
                 output,
                 tasks,

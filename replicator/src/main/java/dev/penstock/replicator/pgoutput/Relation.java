@@ -46,4 +46,9 @@ public record Relation(int oid, String schema, String name, Identity identity, L
     public Relation {
         columns = List.copyOf(columns);
     }
+
+    /** Returns whether rows are identified by this column, and not by all their values. */
+    public boolean isKey(Column column) {
+        return column.identity() && identity != Identity.FULL;
+    }
 }

@@ -124,6 +124,16 @@ public final class Tuple {
         return new Tuple(both, merged);
     }
 
+    /** Returns the image with only these columns. */
+    Tuple only(int[] columns) {
+        int[] kept = new int[2 * columns.length];
+        for (int i = 0; i < columns.length; i++) {
+            kept[2 * i] = ranges[2 * columns[i]];
+            kept[2 * i + 1] = ranges[2 * columns[i] + 1];
+        }
+        return new Tuple(bytes, kept);
+    }
+
     /** Same image with other texts in some columns. */
     Tuple with(Map<Integer, byte[]> texts) {
         int length = bytes.length;

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.setup;
 
+import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.feed.BackfillTarget;
@@ -98,23 +99,19 @@ public final class CatalogTables {
         return new FixResult(applied, refused);
     }
 
-    /**
-     * See {@link ColumnList#without}. Blocks.
-     *
-     * @throws NotAccepted with the reason, if the database cannot be asked
-     */
-    public static TableAlteration withoutColumns(SourceConfig config, TableName table, List<String> columns) {
+    /** See {@link ExcludedColumns#exclude}. Throws as {@link #all} does. */
+    public static ExcludedColumns.Plan withoutColumns(SourceConfig config, Map<TableName, List<String>> columns) {
         try {
-            return ColumnList.without(Replicator.settings(config, 0), table, columns);
+            return ExcludedColumns.exclude(Replicator.settings(config, 0), columns);
         } catch (SourceFault fault) {
             throw new NotAccepted(fault.failure());
         }
     }
 
-    /** See {@link ColumnList#with}. Throws as {@link #all} does. */
-    public static TableAlteration withColumns(SourceConfig config, TableName table, List<String> columns) {
+    /** See {@link ExcludedColumns#include}. Throws as {@link #all} does. */
+    public static ExcludedColumns.Plan withColumns(SourceConfig config, TableName table, List<String> columns) {
         try {
-            return ColumnList.with(Replicator.settings(config, 0), table, columns);
+            return ExcludedColumns.include(Replicator.settings(config, 0), table, columns);
         } catch (SourceFault fault) {
             throw new NotAccepted(fault.failure());
         }
@@ -138,13 +135,5 @@ public final class CatalogTables {
         }
     }
 
-    /** See {@link ColumnList#leaveOut}. Throws as {@link #all} does. */
-    public static List<String> leaveOut(
-            SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack) {
-        try {
-            return ColumnList.leaveOut(Replicator.settings(source, 0), publishing, columns, rollsBack);
-        } catch (SourceFault fault) {
-            throw new NotAccepted(fault.failure());
-        }
-    }
+    
 }

@@ -227,7 +227,7 @@ final class KnownTables {
                 .isPresent();
     }
 
-    private Optional<TableVersion> at(CatalogView view, int oid) {
+    Optional<TableVersion> at(CatalogView view, int oid) {
         return Optional.ofNullable(idsByPlace.get(new Place(catalogOf(view), oid)))
                 .map(current::get);
     }

@@ -1,5 +1,7 @@
 package dev.penstock.replicator.versions;
 
+import dev.penstock.replicator.pgoutput.Projection;
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.SourceFault;
@@ -41,6 +43,9 @@ public final class TableVersions {
         EVENTS
     }
 
+    /** @param numbers for each column that Postgres has sent, the numbers that it may have in the catalog */
+    public record Exclusion(Projection projection, List<List<Integer>> numbers) {}
+
     /** The transaction of a marker, which has no events of its own. */
     public record Marker(SourcePosition at, long commitMicros, int xid, Lsn end) {}
 
@@ -75,6 +80,11 @@ public final class TableVersions {
     }
 
     // ---- what the stream announces ----
+
+    /** Finds the columns of an announcement that these entries of the source's definition may mean. */
+    public Exclusion exclusion(List<ExcludedColumn> excluded, Relation sent, int xid, CatalogView view) {
+        return new ExcludedAttributes(excluded, known.at(view, sent.oid()), sent, xid, view).find();
+    }
 
     /** Gives a newly announced table its version, before a change that the log does not have yet. The caller adds that change next. */
     public void before(TableRenderer table, SourcePosition at, long commitMicros, int xid, long nowNanos)

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.watch;
 
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.SourceProbe;
@@ -134,12 +135,18 @@ public final class CoverageWatch {
         return known;
     }
 
-    private void take(Coverage now) {
+    private void take(Coverage found) {
         Set<String> known = known();
         // An operator may have removed a table since: written again it would be reported as missing again.
         Set<String> left = Set.copyOf(log.publishedTables());
         known.removeIf(table -> reported.contains(table) && !left.contains(table));
-        known.addAll(now.tables());
+        known.addAll(found.tables());
+        // What the publication had at first was left out on purpose. Whoever has added a table to it since probably expects its changes.
+        List<String> unnamed = found.publication().capture().unnamedTables();
+        if (reported.isEmpty()) {
+            known.addAll(unnamed);
+        }
+        Coverage now = found.withUncovered(unnamed.stream().filter(table -> !known.contains(table)).toList());
         if (!known.equals(left) && known.size() <= SourceState.MAX_TABLES) {
             // The reply does not matter: the next check reads the log's state.
             Outcomes.wake(log.recordTables(List.copyOf(known)), wake);
@@ -147,17 +154,11 @@ public final class CoverageWatch {
         for (String table : now.uncovered()) {
             if (!coverage.uncovered().contains(table)) {
                 LOG.warn(
-                        "source {}: table {} exists, but is not in publication '{}': its changes are missing."
-                                + " If that is not intended: ALTER PUBLICATION \"{}\" ADD TABLE {}",
-                        config.name(),
-                        table,
-                        config.publication(),
-                        config.publication(),
-                        SqlText.table(table));
+                        "source {}: table {} exists, but its changes are not captured. If that is not intended, run penstock sources add-table", config.name(), table);
             }
         }
         String before = leftOut;
-        leftOut = leftOut(now.publication().leftOut());
+        leftOut = leftOut(now.publication());
         if (!leftOut.isEmpty() && !leftOut.equals(before)) {
             LOG.warn("source {}: {}", config.name(), leftOut);
         }
@@ -182,12 +183,12 @@ public final class CoverageWatch {
         return coverage;
     }
 
-    private String leftOut(List<String> operations) {
+    private String leftOut(PublicationFacts publication) {
+List<String> operations = publication.leftOut();
         return operations.isEmpty()
                 ? ""
                 : "publication '" + config.publication() + "' leaves out " + String.join(", ", operations)
-                        + ": consumers never receive these. If that is not intended: "
-                        + SqlText.publishAll(config.publication());
+                        + ": consumers never receive these. " + (publication.publishAll().isEmpty() ? publication.obstacleToAllActions() : "If that is not intended: " + publication.publishAll().getFirst());
     }
 
     /** What operators should know although changes arrive; else empty. */

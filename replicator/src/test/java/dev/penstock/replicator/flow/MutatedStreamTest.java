@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.replicator.feed.CaptureFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -150,12 +151,12 @@ class MutatedStreamTest {
 
         EventLimit limit = new EventLimit(1 << 20, Optional.empty(), log);
         ConnectionOutput output = new ConnectionOutput(pending, batches, versions, limit);
-        RelationCache relations = new RelationCache(new CapturedSession(), NumberForms.USUAL, out, limit);
+        CapturedTables captured = new CapturedTables(() -> CaptureFilter.ALL, new CapturedSession(), versions);
+RelationCache relations = new RelationCache(new CapturedSession(), captured, NumberForms.USUAL, out, limit);
         return new ChangeAssembler(
                 "penstock",
                 new CommitOrder(SourceState.intended("main", 1, "shop", "penstock", "penstock"), Optional.empty()),
-                relations,
-                out,
+                relations, captured, out,
                 output,
                 List.of(),
                 new UnchangedToastFetcher(false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0]))),

@@ -30,7 +30,7 @@ public record PublicationFacts(
         Map<String, List<String>> laterColumns,
         List<Unlogged> unlogged,
         DatabaseLocale locale,
-        ReplicaIdentities identities) {
+        ReplicaIdentities identities, CaptureFacts capture) {
     public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
 
     public PublicationFacts {
@@ -48,17 +48,17 @@ public record PublicationFacts(
             List<String> leftOut,
             Map<String, Table> tables,
             Map<String, Unpublished> unpublished) {
-        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of(), List.of(), DatabaseLocale.PLAIN, ReplicaIdentities.UNKNOWN);
+        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of(), List.of(), DatabaseLocale.PLAIN, ReplicaIdentities.UNKNOWN, CaptureFacts.NONE);
     }
 
     public PublicationFacts withUnlogged(List<Unlogged> found) {
         return new PublicationFacts(
-                name, allTables, leftOut, tables, unpublished, listed, laterColumns, found, locale, identities);
+                name, allTables, leftOut, tables, unpublished, listed, laterColumns, found, locale, identities, capture);
     }
 
     public PublicationFacts withIdentities(ReplicaIdentities found) {
         return new PublicationFacts(
-                name, allTables, leftOut, tables, unpublished, listed, laterColumns, unlogged, locale, found);
+                name, allTables, leftOut, tables, unpublished, listed, laterColumns, unlogged, locale, found, capture);
     }
 
     /** True if a column list or a row filter keeps values out. */
@@ -71,7 +71,7 @@ public record PublicationFacts(
      * A published table.
      *
      * @param key columns that {@code metadata.key} may have
-     * @param unlisted columns that the publication's column list leaves out
+     * @param unlisted columns that the source excludes, or that the publication's column list leaves out
      * @param generated generated columns that are not published
      * @param rowFilter the publication's condition in SQL; empty if there is none
      * @param toastable published columns whose large values Postgres stores out of line

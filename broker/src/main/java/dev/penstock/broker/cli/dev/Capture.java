@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.dev;
 
+import java.util.HashMap;
 import dev.penstock.broker.cli.dev.DevDatabase.Table;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.SourceInfo;
@@ -40,6 +41,9 @@ public final class Capture {
 
     /** The quoted names of tables that have rows for which there was no event. */
     private final Set<String> missed = new HashSet<>();
+
+    /** By table, the file's excluded columns that no migration has added yet. */
+    private final Map<String, Set<String>> toExclude = new HashMap<>();
 
     /** The tables that had rows when the last step published them. */
     private volatile List<String> late = List.of();
@@ -96,8 +100,8 @@ public final class Capture {
         if (!earlier.isEmpty()) {
             sources.resume(choices.stream());
         }
-        awaitStreaming();
-        checkExcludedColumns(declared);
+        excludeColumns(declared);
+awaitStreaming();
         thread = new Thread(this::follow, "penstock-capture");
         thread.setDaemon(true);
         thread.start();
@@ -112,7 +116,7 @@ public final class Capture {
         try {
             select(declared);
             configure(declared);
-            checkExcludedColumns(declared);
+excludeColumns(declared);
         } catch (SQLException | PenstockException e) {
             database.disconnect();
             throw new DevException(String.valueOf(e.getMessage()));
@@ -135,7 +139,7 @@ public final class Capture {
     private void select(Declared declared) throws SQLException, InterruptedException, DevException {
         List<String> patterns = choices.tables().isEmpty() ? declared.tables() : choices.tables();
         database.select(new PublicationSql.Selection(
-                patterns, declared.excludedColumns(), choices.isThrowaway(), declared.publication()));
+                patterns, declared.publication()));
         database.createTrigger();
         publishAll();
         List<String> lines = new ArrayList<>();
@@ -149,10 +153,7 @@ public final class Capture {
                 lines.add("note: " + problem + " yet");
             }
         }
-        if (!choices.isThrowaway() && !declared.excludedColumns().isEmpty()) {
-            lines.add(
-                    "note: events have the excluded_columns here, so that Postgres accepts all your migrations; in tests and in production they lack them");
-        }
+        
         notes.show(lines);
     }
 
@@ -184,13 +185,28 @@ public final class Capture {
         }
     }
 
-    /** The publication lacks these columns already, but the node refuses what production would refuse, such as a mistyped name. */
-    private void checkExcludedColumns(Declared declared) {
-        if (choices.isThrowaway()) {
-            declared.excludedColumns()
-                    .forEach((table, columns) ->
-                            sources.databases().excludeColumns(choices.stream(), table, columns, null, false));
+    /** A throw-away database has all its tables, so there the node refuses what production would refuse, such as a mistyped name. */
+    private void excludeColumns(Declared declared) throws SQLException {
+        toExclude.clear();
+        declared.excludedColumns().forEach((table, columns) -> {
+            if (choices.isThrowaway()) {
+                sources.databases().excludeColumns(choices.stream(), table, columns, null, false);
+            } else {
+                toExclude.put(table, new HashSet<>(columns));
+            }
+        });
+        excludeExisting();
+    }
+
+    private void excludeExisting() throws SQLException {
+        for (Map.Entry<String, Set<String>> table : toExclude.entrySet()) {
+            List<String> existing = database.columns(table.getKey()).stream().filter(table.getValue()::contains).toList();
+            if (!existing.isEmpty()) {
+                sources.databases().excludeColumns(choices.stream(), table.getKey(), existing, null, false);
+                existing.forEach(table.getValue()::remove);
+            }
         }
+        toExclude.values().removeIf(Set::isEmpty);
     }
 
     private void awaitStreaming() throws SQLException, InterruptedException, DevException {
@@ -250,7 +266,8 @@ public final class Capture {
     private SourceInfo step() throws SQLException {
         isReset |= database.createPublication();
         database.createTrigger();
-        List<Table> tables = look();
+excludeExisting();
+List<Table> tables = look();
         if (tables.stream().anyMatch(Table::needsChange)) {
             change(tables);
             tables = look();

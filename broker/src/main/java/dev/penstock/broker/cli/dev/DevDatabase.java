@@ -32,17 +32,14 @@ public final class DevDatabase {
     private boolean hasCurrentTrigger;
     private @Nullable Connection connection;
 
-    /**
-     * @param problem why it must not be published
-     * @param columns the list with which it is to be published, in SQL; empty for all
-     */
+    /** @param problem why it must not be published */
     record Table(
             String schema,
             String table,
             boolean partitioned,
             boolean published,
             Optional<String> problem,
-            String columns,
+            
             boolean needsChange) {
         String name() {
             return schema + "." + table;
@@ -119,11 +116,22 @@ public final class DevDatabase {
                         rows.getBoolean("partitioned"),
                         rows.getBoolean("published"),
                         Optional.ofNullable(rows.getString("problem")),
-                        rows.getString("columns"),
+                        
                         rows.getBoolean("wrong")));
             }
         }
         return tables;
+    }
+
+    List<String> columns(String table) throws SQLException {
+        List<String> columns = new ArrayList<>();
+        try (Statement statement = connection().createStatement();
+                ResultSet rows = statement.executeQuery(sql.columns(table))) {
+            while (rows.next()) {
+                columns.add(rows.getString(1));
+            }
+        }
+        return columns;
     }
 
     boolean publishes(String pattern) throws SQLException {
@@ -131,7 +139,7 @@ public final class DevDatabase {
     }
 
     /**
-     * Adds or removes a table or renews its columns, unless the application is in the way. Under the lock, each row is either there already or becomes an event.
+     * Adds or removes a table, unless the application is in the way. Under the lock, each row is either there already or becomes an event.
      *
      * @return true if the table was added, and had rows
      */
@@ -140,9 +148,7 @@ public final class DevDatabase {
             execute("begin; set local lock_timeout = '100ms'; lock table " + table.rows() + " in share mode");
             if (table.published()) {
                 execute("alter publication " + name + " drop table only " + table.quoted());
-            }
-            if (table.problem().isEmpty()) {
-                execute("alter publication " + name + " add table only " + table.quoted() + " " + table.columns());
+            } else { execute("alter publication " + name + " add table only " + table.quoted());
             }
             boolean hadRows = !table.published() && hasRows(table);
             execute("commit");

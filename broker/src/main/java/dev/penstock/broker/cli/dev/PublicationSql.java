@@ -29,11 +29,6 @@ record PublicationSql(String name, Selection selection) {
                   select from pg_attribute a where a.attrelid = t.oid and a.attgenerated::text <> all (sent.kinds) and not a.attisdropped
                     and (t.relreplident = 'f' or a.attnum = any (i.indkey)))
                 then 'Postgres would refuse its updates, because its replica identity has a generated column that is not sent'
-              when hidden.names is not null and current_setting('server_version_num')::int < 150000
-                then 'it has excluded_columns, which need Postgres 15'
-              when hidden.names is not null and (t.relreplident = 'f' or exists (
-                  select from pg_attribute a where a.attrelid = t.oid and a.attname = any (hidden.names) and a.attnum = any (i.indkey)))
-                then 'Postgres would refuse its updates, because its replica identity has one of its excluded_columns'
               end)
             from pg_class t
             left join pg_index i on i.indrelid = t.oid and i.indisvalid and i.indimmediate
@@ -43,36 +38,22 @@ record PublicationSql(String name, Selection selection) {
 
     /**
      * @param patterns names and patterns of the wanted tables, as a source takes them; empty for all
-     * @param excluded the columns that production leaves out, by table
-     * @param excludes whether this publication leaves them out too
      * @param original the name of production's publication, which the migrations may have created here as well
      */
-    record Selection(List<String> patterns, Map<String, List<String>> excluded, boolean excludes, String original) {
-        static final Selection ALL = new Selection(List.of(), Map.of(), false, "");
+    record Selection(List<String> patterns, String original) {
+        static final Selection ALL = new Selection(List.of(), "");
     }
 
-    /**
-     * Lists the tables that are wanted or published. The column {@code wrong} says that a table must be taken out, put in or both, and
-     * {@code columns} is the list with which it is published. Postgres 14 has no {@code prattrs}, and {@code pubgencols} came with 18.
-     */
+    /** Lists the tables that are wanted or published. The column {@code wrong} says that one must be taken out or put in. {@code pubgencols} came with Postgres 18. */
     String tables() {
         return """
                 select c.oid, n.nspname, c.relname, c.relkind = 'p' as partitioned, r.oid is not null as published, why.problem,
-                  coalesce(list.names, '') as columns,
-                  (r.oid is not null) = (why.problem is not null) or (r.oid is not null and list.numbers is not null
-                    and list.numbers is distinct from to_jsonb(r) -> 'prattrs') as wrong
+                  (r.oid is not null) = (why.problem is not null) as wrong
                 from pg_class c
                 join pg_namespace n on n.oid = c.relnamespace
                 join pg_publication p on p.pubname = '%s' and not p.puballtables
                 left join pg_publication_rel r on r.prpubid = p.oid and r.prrelid = c.oid
-                cross join lateral (select %s as names) hidden
                 cross join lateral (select array['', coalesce(to_jsonb(p) ->> 'pubgencols', '')] as kinds) sent
-                cross join lateral (
-                  select '(' || string_agg(quote_ident(attname), ', ' order by attnum) || ')' as names,
-                    jsonb_agg(attnum order by attnum) as numbers
-                  from pg_attribute
-                  where hidden.names is not null and attrelid = c.oid and attnum > 0 and not attisdropped
-                    and attgenerated::text = any (sent.kinds) and attname <> all (hidden.names)) list
                 cross join lateral (select coalesce((%s),
                   case when r.oid is null and not pg_has_role(c.relowner, 'usage') then 'the role does not own it' end) as problem) why
                 where (c.relkind = 'r' or c.relkind = 'p' and p.pubviaroot) and c.relpersistence <> 't'
@@ -80,42 +61,29 @@ record PublicationSql(String name, Selection selection) {
                   and (r.oid is not null or %s and not (p.pubviaroot and c.relispartition and %s))
                 """.formatted(
                         name,
-                        hiddenColumns(),
                         PROBLEM,
                         matches(selection.patterns(), "select c.oid"),
                         matches(selection.patterns(), "select inhparent from pg_inherits where inhrelid = c.oid"));
     }
 
-    private String hiddenColumns() {
-        StringBuilder cases = new StringBuilder("case when false then null::name[]");
-        if (selection.excludes()) {
-            selection
-                    .excluded()
-                    .forEach((table, columns) -> cases.append(" when %s then array[%s]::name[]"
-                            .formatted(
-                                    condition(table, "n", "c"),
-                                    columns.stream()
-                                            .map(PublicationSql::literal)
-                                            .collect(Collectors.joining(", ")))));
-        }
-        return cases + " end";
-    }
 
-    /**
-     * Returns a row if partitions have yet to get the name of their root. A file has no options of a publication, but production can leave
-     * out a column of a partitioned table only with this one.
-     */
+    /** Returns a row if partitions have yet to get the name of their root, as they have in production's publication. */
     String lacksRootNames() {
         return """
                 select 1 from pg_publication where pubname = '%s' and not pubviaroot
-                  and (exists (select from pg_publication where pubname = %s and pubviaroot)
-                    or exists (select from pg_class w join pg_namespace s on s.oid = w.relnamespace where w.relkind = 'p' and (%s)))
+                  and exists (select from pg_publication where pubname = %s and pubviaroot)
                 """.formatted(
-                name, literal(selection.original()), anyOf(selection.excluded().keySet()));
+                name, literal(selection.original()));
     }
 
     String useRootNames() {
         return "alter publication " + name + " set (publish_via_partition_root = true)";
+    }
+
+    /** Returns the names of a table's columns. */
+    String columns(String table) {
+        return "select attname from pg_attribute join pg_class w on w.oid = attrelid join pg_namespace s on s.oid = w.relnamespace"
+                + " where attnum > 0 and not attisdropped and " + condition(table, "s", "w");
     }
 
     /** Returns a row if a table of this name or pattern is published, by itself or through its root. */
@@ -150,9 +118,8 @@ record PublicationSql(String name, Selection selection) {
                       select relation from pg_locks where pid = pg_backend_pid() and mode = 'AccessExclusiveLock')) loop
                     if one.published then
                       execute format('alter publication %1$s drop table only %%I.%%I', one.nspname, one.relname);
-                    end if;
-                    if one.problem is null then
-                      execute format('alter publication %1$s add table only %%I.%%I %%s', one.nspname, one.relname, one.columns);
+                    else
+                      execute format('alter publication %1$s add table only %%I.%%I', one.nspname, one.relname);
                     end if;
                   end loop;
                 exception when others then

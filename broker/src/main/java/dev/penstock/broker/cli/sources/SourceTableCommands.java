@@ -165,7 +165,7 @@ final class SourceTableCommands {
     @Command(
             name = "add-table",
             description =
-                    "Adds tables to the publication of a source. All readers of the publication get their changes from then on.",
+                    "Adds tables to a source and to its publication. All readers of the publication get their changes from then on.",
             footer = {"", "Example: penstock sources add-table main public.invoices --as shop_owner"})
     static final class AddTable extends ClientCommand.OfSource implements Runnable {
 
@@ -186,7 +186,7 @@ final class SourceTableCommands {
             if (session.isJson()) {
                 session.out().println(JsonNodeFactory.instance.objectNode().putPOJO("applied", applied));
             } else if (applied.isEmpty()) {
-                session.out().println("these tables are published already");
+                session.out().println("the source stores these tables, which were published already");
             } else {
                 applied.forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
                 session.err().println("penstock backfill start copies the rows that exist already.");
@@ -197,7 +197,7 @@ final class SourceTableCommands {
     @Command(
             name = "exclude-column",
             description =
-                    "Leaves columns out of the publication of a source, so that their values never reach Penstock.",
+                    "Excludes columns from a source, so that it stores none of their values.",
             footer = {"", "Example: penstock sources exclude-column --table public.users --column password_hash"})
     static final class ExcludeColumn extends ClientCommand.OfDefaultSource implements Runnable {
         @Option(
@@ -229,14 +229,15 @@ final class SourceTableCommands {
             if (session.isJson()) {
                 session.out().println(JsonNodeFactory.instance.pojoNode(result));
             } else {
-                print(session, result.statements(), result.cost(), dryRun, "these columns are left out already");
+                session.out().println((dryRun ? "would exclude " : "excluded ") + DoctorOutput.shown(String.join(", ", columns) + " of " + table));
+                session.err().println(result.cost());
             }
         }
     }
 
     @Command(
             name = "include-column",
-            description = "Publishes columns that the publication of a source leaves out.",
+            description = "Stores columns again that a source or its publication leaves out.",
             footer = {"", "Example: penstock sources include-column --table public.users --column email"})
     static final class IncludeColumn extends ClientCommand.OfDefaultSource implements Runnable {
         @Option(
@@ -268,7 +269,9 @@ final class SourceTableCommands {
             if (session.isJson()) {
                 session.out().println(JsonNodeFactory.instance.pojoNode(result));
             } else {
-                print(session, result.statements(), result.cost(), dryRun, "these columns are published already");
+                result.statements().forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
+                session.out().println((dryRun ? "would include " : "included ") + DoctorOutput.shown(String.join(", ", columns) + " of " + table));
+                session.err().println(result.cost());
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.StoredTransforms;
@@ -175,7 +176,7 @@ final class CompletingSink implements Sink {
                 return event;
             }
             Optional<Map<String, JsonSlice>> values =
-                    hasLeftTheCopy(event.version().orElseThrow()) ? Optional.empty() : read(stored);
+                    isReplaced(stored) || hasLeftTheCopy(event.version().orElseThrow()) ? Optional.empty() : read(stored);
             Optional<String> failure = isUndecided
                     ? values.flatMap(large -> removals.orElseThrow().failure(stored, large))
                     : Optional.empty();
@@ -189,11 +190,18 @@ final class CompletingSink implements Sink {
                                 ? removals.orElseThrow().decided(stored, values.get())
                                 : stored.completedBy(values.get()));
             }
-            // A later event deletes the row or changes its key. A sink that reads values itself does not add a row that
+            // A later event deletes or replaces the row. A sink that reads values itself does not add a row that
             // is gone.
             return isUndecided && !onlyUndecided
                     ? rendered(event, removals.orElseThrow().removal(stored))
                     : event;
+        }
+
+        /** The source then has the value of a later change, which the sink's condition may not select. */
+        private boolean isReplaced(GroupEvent stored) {
+            return !onlyUndecided
+                    && !group.config().filter().where().isEmpty()
+                    && LaterChanges.namedBy(stored.batch(), stored.index()).isPresent();
         }
 
         /** A table that has left the publication cannot be read. Its rows count as gone, because the state of the copy answers for them. */

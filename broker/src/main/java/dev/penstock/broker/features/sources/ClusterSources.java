@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
@@ -111,7 +113,7 @@ public final class ClusterSources implements FeatureSupport {
 
     private ConfiguredSource wanted(SourceConfig named, long revision, Set<String> paused, MachineView view) {
         SourceDefinition definition = definition(named.name(), view);
-        SourceConfig source = capturing(named, SourceDefinition.EMPTY);
+        SourceConfig source = capturing(named, DefinitionChange.NONE);
         Lsn bound = view.source(source.name()).map(SourceState::bound).orElse(Lsn.ZERO);
         if (view.takeover().paused()) {
             SourceConfig offline = source.withAccount(source.jdbcUrl(), source.user(), () -> {
@@ -130,12 +132,12 @@ public final class ClusterSources implements FeatureSupport {
                 : stored;
     }
 
-    /** Returns the source with the filter that follows from its stored definition, and from entries that are about to be added to that. */
-    SourceConfig capturing(SourceConfig source, SourceDefinition planned) {
+    /** Returns the source with the filter that follows from its stored definition, after a change that is planned. */
+    SourceConfig capturing(SourceConfig source, DefinitionChange planned) {
         AtomicReference<@Nullable Capture> last = new AtomicReference<>();
         return source.withCapture(() -> {
             try (MachineView view = state.openView()) {
-                SourceDefinition definition = definition(source.name(), view).plus(planned);
+                SourceDefinition definition = planned.applyTo(definition(source.name(), view));
                 StreamTables versions = view.source(source.name())
                         .map(known -> view.tables(known.streamId()))
                         .orElse(StreamTables.EMPTY);
@@ -210,7 +212,32 @@ public final class ClusterSources implements FeatureSupport {
     }
 
     SourceConfig configOf(AddedSource added) {
-        return capturing(configOf.apply(added), SourceDefinition.EMPTY);
+        return capturing(configOf.apply(added), changeFor(added));
+    }
+
+    SourceDefinition definition(String source) {
+        try (MachineView view = state.openView()) {
+            return definition(source, view);
+        }
+    }
+
+    /** Returns the change of its definition that goes with storing this source. */
+    DefinitionChange changeFor(AddedSource wanted) {
+        String name = wanted.name();
+        return DefinitionChange.ofTables(definition(name), added(name).map(stored -> stored.setup().tables()), wanted.setup().tables(), topmostTables(name));
+    }
+
+    /** Returns the tables that a source has stored. The root of partitions stands for them, because it also means later ones. */
+    private List<String> topmostTables(String source) {
+        try (MachineView view = state.openView()) {
+            return view.source(source).stream()
+                    .flatMap(known -> StoredPublication.newest(view.tables(known.streamId())).stream())
+                    .filter(table -> table.isPublished() && !table.isDerived())
+                    .map(table -> table.has(TableTrait.WHOLE_ROOT) ? table.ancestors().getLast().name() : table.name())
+                    .map(TableName::text)
+                    .distinct()
+                    .toList();
+        }
     }
 
     List<DocumentDefinition> documents(String source) {

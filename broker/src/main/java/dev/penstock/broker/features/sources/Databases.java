@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.sources;
 
+import java.util.Set;
+import dev.penstock.replicator.setup.StoredTables;
+import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.feed.BackfillTarget;
@@ -22,8 +25,11 @@ public interface Databases {
 
     SourcePreflight.Result check(SourceConfig source);
 
-    /** See {@link dev.penstock.replicator.setup.LeftOutTables#refusal}. */
-    Optional<String> leftOutTables(SourceConfig source, List<String> among);
+    /** See {@link StoredTables#of}. Throws as {@link #tables} does. */
+    Set<String> storedTables(SourceConfig source);
+
+    /** See {@link StoredTables#refusal}. Throws as {@link #tables} does. */
+    Optional<String> refusalOfTables(SourceConfig source);
 
     /** @param dryRun true to send a test message through the WAL as well */
     Report examine(SourceConfig source, boolean dryRun);
@@ -46,10 +52,10 @@ public interface Databases {
     FixResult keepIdentities(SourceConfig source, List<String> tables);
 
     /** Throws as {@link #tables} does. */
-    TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns);
+    ExcludedColumns.Plan withoutColumns(SourceConfig source, Map<TableName, List<String>> columns);
 
     /** Throws as {@link #tables} does. */
-    TableAlteration withColumns(SourceConfig source, TableName table, List<String> columns);
+    ExcludedColumns.Plan withColumns(SourceConfig source, TableName table, List<String> columns);
 
     /** Returns what backfills of these tables would read, and throws as {@link #tables} does. */
     List<BackfillTarget> backfillTargets(SourceConfig source, List<TableName> tables);
@@ -66,7 +72,5 @@ public interface Databases {
     /** See {@link ColumnList#listing}. Throws as {@link #tables} does. */
     Optional<ColumnList.Listing> listing(SourceConfig source);
 
-    /** See {@link ColumnList#leaveOut}. Throws as {@link #tables} does. */
-    List<String> leaveOut(
-            SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack);
+    
 }

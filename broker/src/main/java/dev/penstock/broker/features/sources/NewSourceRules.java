@@ -1,11 +1,16 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.setup.StoredTables;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.SourceDefinition;
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.base.httpclient.AddressRule;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.setup.LeftOutTables;
+
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.TableFilter;
@@ -35,7 +40,12 @@ public final class NewSourceRules {
 
     /** Also asks for the tables of the publication, and blocks. */
     public static Optional<String> refusalOfConfigured(SourceConfig source, SourcePreflight.Result checked) {
-        return LeftOutTables.refusal(source, List.of()).or(() -> refusal(source, checked));
+        CaptureFilter filter = new CaptureFilter(source.tables(), SourceDefinition.EMPTY, StreamTables.EMPTY);
+        try {
+            return StoredTables.refusal(source.withCapture(() -> filter)).or(() -> refusal(source, checked));
+        } catch (NotAccepted unreachable) {
+            return Optional.of(unreachable.failure().whole());
+        }
     }
 
     static Optional<String> refusal(SourceConfig source, SourcePreflight.Result checked) {

@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.sources;
 
+import java.util.Set;
+import dev.penstock.replicator.setup.StoredTables;
+import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.feed.BackfillTarget;
@@ -13,7 +16,7 @@ import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.setup.CatalogTables;
 import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.FixResult;
-import dev.penstock.replicator.setup.LeftOutTables;
+
 import dev.penstock.replicator.setup.PublishedColumns;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.replicator.setup.SourceRemoval;
@@ -31,8 +34,13 @@ public final class PostgresDatabases implements Databases {
     }
 
     @Override
-    public Optional<String> leftOutTables(SourceConfig source, List<String> among) {
-        return LeftOutTables.refusal(source, among);
+    public Set<String> storedTables(SourceConfig source) {
+        return StoredTables.of(source);
+    }
+
+    @Override
+    public Optional<String> refusalOfTables(SourceConfig source) {
+        return StoredTables.refusal(source);
     }
 
     @Override
@@ -76,12 +84,11 @@ public final class PostgresDatabases implements Databases {
     }
 
     @Override
-    public TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns) {
-        return CatalogTables.withoutColumns(source, table, columns);
+    public ExcludedColumns.Plan withoutColumns(SourceConfig source, Map<TableName, List<String>> columns) { return CatalogTables.withoutColumns(source, columns);
     }
 
     @Override
-    public TableAlteration withColumns(SourceConfig source, TableName table, List<String> columns) {
+    public ExcludedColumns.Plan withColumns(SourceConfig source, TableName table, List<String> columns) {
         return CatalogTables.withColumns(source, table, columns);
     }
 
@@ -100,9 +107,5 @@ public final class PostgresDatabases implements Databases {
         return CatalogTables.listing(source);
     }
 
-    @Override
-    public List<String> leaveOut(
-            SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack) {
-        return CatalogTables.leaveOut(source, publishing, columns, rollsBack);
-    }
+    
 }

@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.replicator.flow.NotAccepted;
+import java.util.function.Supplier;
+import java.util.Set;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
@@ -57,7 +60,7 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
         if (!result.problems().isEmpty()) {
             throw conflict(result.problems().stream().map(SetupProblem::detail).collect(Collectors.joining("\n")));
         }
-        requireListedTables(config);
+        requireTables(config);
         // Another source may have adopted the slot while this one was removed.
         if (!ownsSlot || sources.find(source.name()).isEmpty()) {
             new OtherSources(config, sources, databases).usingSlot().ifPresent(user -> {
@@ -108,14 +111,28 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
         return advice;
     }
 
-    /** A new source must list all published tables, or none. One that exists need not list those that its publication has gained. */
-    private void requireListedTables(SourceConfig wanted) {
-        Optional<List<String>> before =
-                sources.added(wanted.name()).map(stored -> stored.setup().tables());
-        if (before.filter(wanted.tables()::containsAll).isEmpty()) {
-            databases.leftOutTables(wanted, before.orElse(List.of())).ifPresent(why -> {
-                throw conflict(why);
-            });
+    void requireTables(SourceConfig source) {
+        asked(() -> databases.refusalOfTables(source)).ifPresent(why -> {
+            throw conflict(why);
+        });
+    }
+
+    /** Returns the published tables that a source stores, and would not store after this change. */
+    List<String> tablesGivenUp(AddedSource wanted) {
+        return sources.added(wanted.name())
+                .filter(stored -> !wanted.setup().tables().containsAll(stored.setup().tables()))
+                .map(stored -> asked(() -> {
+                    Set<String> kept = databases.storedTables(sources.configOf(wanted));
+                    return databases.storedTables(sources.configOf(stored)).stream().filter(table -> !kept.contains(table)).toList();
+                }))
+                .orElse(List.of());
+    }
+
+    static <T> T asked(Supplier<T> database) {
+        try {
+            return database.get();
+        } catch (NotAccepted unreachable) {
+            throw new Refused(ErrorCode.SOURCE_UNAVAILABLE, unreachable.failure());
         }
     }
 

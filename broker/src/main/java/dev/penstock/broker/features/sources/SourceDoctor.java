@@ -123,42 +123,33 @@ public final class SourceDoctor {
         });
     }
 
-    /** Adds the tables to the source's publication, all or none. Completes with the statements, if any were needed. */
-    CompletableFuture<List<String>> publish(Existing target, Optional<Account> as) {
-        return threads.run(() -> publish(sources.named(target.source()).config(), target.tables(), as, false));
+    /** Runs the statements of {@link #publishing}, all or none, and completes with them. */
+    CompletableFuture<List<String>> publish(String source, List<String> statements, Optional<Account> as) {
+        return threads.run(() -> run(sources.named(source).config(), statements, as, false));
     }
 
     /** @param rollsBack true to find out only whether Postgres accepts the statements */
     List<String> publish(SourceConfig source, List<String> tables, Optional<Account> as, boolean rollsBack) {
+        return run(source, publishing(source, tables), as, rollsBack);
+    }
+
+    /** Returns the statements that add the tables to the source's publication. Blocks. */
+    List<String> publishing(SourceConfig source, List<String> tables) {
         SourceSetups.checkTables(tables);
-        List<String> statements = publishing(databases.examine(
-                source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false));
+        return publishing(databases.examine(source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false));
+    }
+
+    private List<String> run(SourceConfig source, List<String> statements, Optional<Account> as, boolean rollsBack) {
         applyTogether(source, statements, as, rollsBack, "the owner of the tables and of the publication", "add-table");
         return statements;
     }
 
-    /** Leaves columns out of the source's publication. Completes with the statements that this takes. */
-    public CompletableFuture<List<String>> excludeColumns(
-            String source, TableName table, List<String> columns, Optional<Account> as, boolean dryRun) {
-        return alter(
-                new Existing(source, List.of()),
-                config -> databases.withoutColumns(config, table, columns),
-                as,
-                dryRun,
-                "the owner of the table and of the publication",
-                "exclude-column");
-    }
-
-    /** Publishes columns that were left out, and completes as {@link #excludeColumns} does. */
-    public CompletableFuture<List<String>> includeColumns(
-            String source, TableName table, List<String> columns, Optional<Account> as, boolean dryRun) {
-        return alter(
-                new Existing(source, List.of()),
-                config -> databases.withColumns(config, table, columns),
-                as,
-                dryRun,
-                "the owner of the table and of the publication",
-                "include-column");
+    /** Runs the statements that give a table of the publication another list of columns. */
+    CompletableFuture<List<String>> listColumns(String source, List<String> statements, Optional<Account> as) {
+        return threads.run(() -> {
+            applyTogether(sources.named(source).config(), statements, as, false, "the owner of the table and of the publication", "include-column");
+            return statements;
+        });
     }
 
     CompletableFuture<List<BackfillTarget>> backfillTargets(String source, List<TableName> tables) {
@@ -167,30 +158,9 @@ public final class SourceDoctor {
                 () -> databases.backfillTargets(sources.named(source).config(), tables)));
     }
 
-    /** Leaves columns out before a source is added or changed. Those of their tables that it names are published without them. */
-    public CompletableFuture<?> leaveOut(NewSource wanted, Map<String, List<String>> columns, boolean rollsBack) {
-        return threads.run(() -> {
-            SourceConfig source = setups.configOf(wanted).withAdoption(false);
-            TableFilter named = new TableFilter(wanted.tables());
-            List<String> tables = columns.keySet().stream()
-                    .map(TableName::parse)
-                    .filter(table -> !named.isEmpty() && named.wants(table))
-                    .map(TableName::exactText)
-                    .toList();
-            List<String> first = tables.isEmpty()
-                    ? List.of()
-                    : publishing(
-                            databases.examine(source.withNames(source.slot(), source.publication(), tables), false));
-            List<String> obstacles =
-                    asked(ErrorCode.SOURCE_CONFLICT, () -> databases.leaveOut(source, first, columns, rollsBack));
-            if (!obstacles.isEmpty()) {
-                throw new Refused(ErrorCode.SOURCE_CONFLICT, String.join("\n", obstacles));
-            }
-            return columns;
-        });
-    }
+    
 
-    /** Reads what the publication lists, also while its source is paused. */
+    /** Reads what the source stores, also while it is paused. */
     public CompletableFuture<Optional<ColumnList.Listing>> listing(String source) {
         return threads.run(() -> asked(
                 ErrorCode.SOURCE_UNAVAILABLE,
@@ -205,25 +175,7 @@ public final class SourceDoctor {
         }
     }
 
-    private CompletableFuture<List<String>> alter(
-            Existing target,
-            Function<SourceConfig, TableAlteration> planner,
-            Optional<Account> as,
-            boolean dryRun,
-            String owner,
-            String command) {
-        return threads.run(() -> {
-            SourceConfig source = configOf(target);
-            TableAlteration plan = asked(ErrorCode.SOURCE_UNAVAILABLE, () -> planner.apply(source));
-            if (!plan.obstacles().isEmpty()) {
-                throw new Refused(ErrorCode.SOURCE_CONFLICT, String.join("\n", plan.obstacles()));
-            }
-            if (!dryRun) {
-                applyTogether(source, plan.statements(), as, false, owner, command);
-            }
-            return plan.statements();
-        });
-    }
+    
 
     /** @param command of {@code penstock sources}, with which the owner can run the statements */
     private void applyTogether(

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.base.alerts.AlertCode;
 import dev.penstock.base.alerts.ClusterView;
 import dev.penstock.base.alerts.Finding;
@@ -125,6 +126,9 @@ public final class SourceRules {
             return "Leave the slot alone if another cluster or a restore needs it. Otherwise run `penstock sources take-slot "
                     + name + " --yes`.";
         }
+        if (progress.code().equals(SourceFault.KEY_EXCLUDED)) {
+            return "Run `penstock sources include-column " + name + " --table SCHEMA.TABLE --column NAME`. The source then continues without a gap.";
+        }
         if (progress.detail().code() == Failure.Code.VALUES_NOT_OMITTED) {
             return "Run `penstock sources update " + name
                     + " --large-values omit`, or for the source of the configuration file set"
@@ -204,12 +208,12 @@ public final class SourceRules {
                 .map(table -> new Finding(
                         AlertCode.TABLES_UNPUBLISHED,
                         Subject.source(name),
-                        "Changes are missing, because these tables are not in the publication of source " + name + ": "
+                        "Changes are missing, because source " + name + " or its publication lacks these tables: "
                                 + Words.names(progress.uncovered()) + ".",
                         "Add each one with `penstock sources add-table " + name + " " + table
                                 + "`, then run `penstock backfill start "
                                 + table + " --source " + name
-                                + "`. If it has left on purpose, run `penstock sources forget "
+                                + "`. If it is left out on purpose, run `penstock sources forget "
                                 + name + " " + table + "`, and see that no pattern of the source selects it."));
     }
 

@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.sources;
 
+import java.util.stream.Stream;
+import dev.penstock.storage.model.TablePattern;
+import dev.penstock.base.alerts.Words;
 import static dev.penstock.broker.features.sources.SourceAdmission.conflict;
 
 import dev.penstock.base.ports.CommandExecutor;
@@ -97,6 +100,10 @@ public final class SourceService implements AutoCloseable {
         return oldValues;
     }
 
+    public SourceColumns columns() {
+        return new SourceColumns(this, sources, setups, databases, threads);
+    }
+
     public SourceDoctor doctor() {
         return doctor;
     }
@@ -116,6 +123,10 @@ public final class SourceService implements AutoCloseable {
         return sources.added(name).map(AddedSource::setup);
     }
 
+    public SourceDefinition definitionOf(String name) {
+        return sources.definition(name);
+    }
+
     /** True if the source is in the nodes' configuration. */
     public boolean isConfigured(String name) {
         return sources.isConfigured(name);
@@ -123,16 +134,27 @@ public final class SourceService implements AutoCloseable {
 
     /** Checks the database first: a source that cannot be read is not added. If it exists, what is not named stays. */
     public CompletableFuture<Added> add(NewSource source) {
-        return threads.run(() -> setups.completed(source)).thenCompose(whole -> replace(whole, List.of()));
+        return threads.run(() -> keepingTables(source)).thenCompose(whole -> replace(whole, List.of()));
     }
 
     /** Changes what is named, and publishes the named tables. The URL may be empty. */
     public CompletableFuture<Added> update(NewSource change) {
         return threads.run(() -> {
                     admission.refuseConfigured(sources.named(change.name()).name(), "changed");
-                    return setups.completed(change);
+                    return keepingTables(change);
                 })
                 .thenCompose(whole -> replace(whole, change.tables()));
+    }
+
+    /** Only a resource file takes tables from a source, because its plan shows that. Others may mean to add the tables that they name. */
+    private NewSource keepingTables(NewSource given) {
+        NewSource whole = setups.completed(given);
+        List<String> givenUp = given.tables().isEmpty() || sources.added(given.name()).isEmpty() ? List.of() : admission.tablesGivenUp(setups.of(whole));
+        if (!givenUp.isEmpty()) {
+            throw conflict("the source also stores " + Words.names(givenUp) + ", which these tables leave out. To add a table, run"
+                    + " `penstock sources add-table`. To stop storing one, take it out of the source's tables in a resource file");
+        }
+        return whole;
     }
 
     /**
@@ -159,14 +181,46 @@ public final class SourceService implements AutoCloseable {
                 .thenCompose(this::followed);
     }
 
-    /** Publishes tables, and completes with the statements that this took. An added source remembers patterns, to report later tables. */
-    public CompletableFuture<List<String>> addTables(
-            String name, List<String> tables, Optional<SourceDoctor.Account> as) {
-        return doctor.publish(new SourceDoctor.Existing(name, tables), as)
+    /**
+     * Names and publishes tables, and completes with the statements that this took. The names stay if the role may not run them, so that it is
+     * enough for the owner to do that. An added source remembers patterns, to report later tables.
+     */
+    public CompletableFuture<List<String>> addTables(String name, List<String> tables, Optional<SourceDoctor.Account> as) {
+        return threads.run(() -> doctor.publishing(sources.named(name).config(), tables))
+                .thenCompose(statements -> nameTables(name, tables)
+                        .thenCompose(named -> doctor.publish(name, statements, as)))
                 .thenCompose(applied -> threads.run(() -> setups.withPatterns(name, tables))
-                        .thenCompose(change ->
-                                change.map(this::execute).orElseGet(() -> CompletableFuture.completedFuture(0L)))
-                        .thenApply(index -> applied));
+                        .thenCompose(change -> change.map(wanted -> store(wanted).thenCompose(this::followed)).orElseGet(() -> CompletableFuture.completedFuture(null)))
+                        .thenApply(stored -> applied));
+    }
+
+    /** Adds tables to the definition of a source, unless it stores its whole publication. */
+    public CompletableFuture<?> nameTables(String name, List<String> tables) {
+        return threads.run(() -> {
+                    SourceConfig source = sources.named(name).config();
+                    List<String> named = source.capture().get().tables();
+                    List<String> added = tables.stream().map(TablePattern::normalized).filter(table -> !named.isEmpty() && !named.contains(table)).toList();
+                    DefinitionChange change = DefinitionChange.adding(SourceDefinition.ofTables(added));
+                    if (!added.isEmpty()) {
+                        admission.requireTables(sources.capturing(source, change));
+                    }
+                    return change;
+                })
+                .thenCompose(change -> define(name, change));
+    }
+
+    /** Changes nothing, and so needs no feature level, if the definition is as wanted. */
+    CompletableFuture<?> define(String name, DefinitionChange change) {
+        SourceDefinition stored = sources.definition(name);
+        return change.applyTo(stored).equals(stored) ? CompletableFuture.completedFuture(stored) : define(name, change.removed(), change.added());
+    }
+
+    /** The definition comes first, so that the source never reads with its new tables and its old definition. */
+    private CompletableFuture<Added> store(AddedSource wanted) {
+        return define(wanted.name(), sources.changeFor(wanted))
+                .thenCompose(defined -> commands.execute(
+                        SourceSetups.command(wanted),
+                        (index, reply) -> new Added(index, CommandExecutor.expect(Reply.SourcesChanged.class, reply).existed(), List.of())));
     }
 
     /** Changes the stored definition of a source. Completes with the command's Raft index when the source is read with the new one. */
@@ -185,6 +239,10 @@ public final class SourceService implements AutoCloseable {
             AddedSource wanted = setups.of(source);
             Admitted admitted = admission.check(source, wanted);
             List<String> warnings = new ArrayList<>(admitted.published().warnings());
+            List<String> givenUp = admission.tablesGivenUp(wanted);
+            if (!givenUp.isEmpty()) {
+                warnings.add("the source stops storing the changes of " + Words.names(givenUp) + ", and cannot read them again later");
+            }
             publish(wanted, admitted, toPublish, true)
                     .forEach(sql -> warnings.add(
                             "all readers of the publication get the changes of further tables, whose existing rows need a backfill: "
@@ -223,13 +281,7 @@ public final class SourceService implements AutoCloseable {
     /** The intent makes an adopted slot the source's own, for every later leader too. */
     private CompletableFuture<Added> put(AddedSource wanted, Admitted checked) {
         SourceSetup setup = wanted.setup();
-        CompletableFuture<Added> stored = commands.execute(
-                SourceSetups.command(wanted),
-                (index, reply) -> new Added(
-                        index,
-                        CommandExecutor.expect(Reply.SourcesChanged.class, reply)
-                                .existed(),
-                        checked.warnings()));
+        CompletableFuture<Added> stored = store(wanted).thenApply(added -> new Added(added.logIndex(), added.existed(), checked.warnings()));
         if (checked.adoption().isEmpty()) {
             return stored;
         }
@@ -369,17 +421,19 @@ public final class SourceService implements AutoCloseable {
                 String.join("\n", lines));
     }
 
-    /** Confirms that a table was removed from the publication on purpose, so that it is no longer reported. */
-    public CompletableFuture<Forgotten> forget(String name, TableName table) {
+    /**
+     * Confirms that the source lacks a table on purpose, so that it is no longer reported.
+     *
+     * @param isUnnamed true if the publication has the table, and the source does not name it. Such a table is reported while it is not known.
+     */
+    public CompletableFuture<Forgotten> forget(String name, TableName table, boolean isUnnamed) {
         return threads.run(() -> sources.tables(name).orElseThrow(() -> ClusterSources.unknown(name)))
                 .thenCompose(known -> {
-                    List<String> others = known.tables().stream()
-                            .filter(one -> !one.equals(table.text()))
-                            .toList();
+                    List<String> others = Stream.concat(known.tables().stream().filter(one -> !one.equals(table.text())), Stream.of(table.text()).filter(_ -> isUnnamed)).toList();
                     return commands.execute(new Command.SourceTables(known.streamId(), others), (index, reply) -> {
                         CommandExecutor.expect(Reply.Done.class, reply);
                         return new Forgotten(
-                                index, others.size() < known.tables().size());
+                                index, isUnnamed || others.size() < known.tables().size());
                     });
                 });
     }

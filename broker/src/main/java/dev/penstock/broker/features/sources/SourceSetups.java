@@ -100,8 +100,8 @@ public final class SourceSetups {
                 : put;
     }
 
-    /** Returns the command that adds the patterns among these tables to a stored source, if it lacks any. */
-    Optional<Command> withPatterns(String name, List<String> tables) {
+    /** Returns a stored source with the patterns among these tables, if it lacks any. */
+ Optional<AddedSource> withPatterns(String name, List<String> tables) {
         List<String> patterns = new TableFilter(tables)
                 .patterns().stream().map(TablePattern::text).toList();
         return sources.added(name)
@@ -120,7 +120,7 @@ public final class SourceSetups {
                             old.numeric(),
                             old.passwordFile(),
                             old.password());
-                    return command(new AddedSource(name, 0, setup, stored.settings()));
+                    return new AddedSource(name, 0, setup, stored.settings());
                 });
     }
 

@@ -21,7 +21,7 @@ class DevDatabaseIT {
                     "penstock_dev",
                     false,
                     false);
-            database.select(new PublicationSql.Selection(List.of(), Map.of("listed", List.of("secret")), true, ""));
+            database.select(PublicationSql.Selection.ALL);
             database.createPublication();
             database.createTrigger();
 
@@ -29,14 +29,14 @@ class DevDatabaseIT {
             postgres.execute("""
                     create table whole (id int, twice int generated always as (2 * id) stored);
                     alter table whole replica identity full;
-                    create table listed (id int primary key, secret text, twice int generated always as (2 * id) stored);
+                    create table keyed (id int primary key, twice int generated always as (2 * id) stored);
                     create table computed (id int, twice int generated always as (2 * id) virtual);
                     alter table computed replica identity full;
-                    update whole set id = 1; update listed set id = 1; update computed set id = 1""");
+                    update whole set id = 1; update keyed set id = 1; update computed set id = 1""");
 
             // then
             assertThat(postgres.query("select tablename || attnames::text from pg_publication_tables"))
-                    .containsExactlyInAnyOrder("whole{id,twice}", "listed{id,twice}");
+                    .containsExactlyInAnyOrder("whole{id,twice}", "keyed{id,twice}");
             assertThat(database.tables()).noneMatch(DevDatabase.Table::needsChange);
             database.disconnect();
         }

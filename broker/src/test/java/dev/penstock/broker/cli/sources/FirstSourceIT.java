@@ -118,7 +118,7 @@ class FirstSourceIT {
                         "record.amount > 100",
                         "--accept",
                         "missing_old_values"))
-                .contains("exit 0", "never selects the action delete", "WAL");
+                .contains("exit 0", "cannot decide the deletes", "WAL");
         assertThat(said("sources", "replica-identity", "--table", "public.orders", "--dry-run", "--json"))
                 .contains("\"applied\":false");
         assertThat(client.json("/v1/groups/large")).contains("\"needs_full_identity\":[\"public.orders\"]");
@@ -146,15 +146,8 @@ class FirstSourceIT {
                         "replica identity",
                         "users pww",
                         "no column pww",
-                        "whole pw",
-                        "FULL",
-                        "base pw",
-                        "public.heir",
-                        "split pw",
-                        "publish_via_partition_root",
-                        "piece pw",
-                        "does not list",
-                        "other n",
+                        
+                        "gone n",
                         "no such table")
                 .forEach((asked, cause) -> assertThat(
                                 said(("sources exclude-column --table public." + asked.replace(" ", " --column "))

@@ -91,20 +91,17 @@ class SourceDefaultsIT {
     }
 
     @Test
-    void shouldRefuseTablesThatLeaveOutOneOfThePublication() throws SQLException {
+    void shouldRefuseAnUpdateThatLeavesOutAStoredTable() throws SQLException {
         String url = database("wide", """
                 create table days(id int primary key) partition by list (id); create table day partition of days default;
                 create table salaries(id int primary key); create publication wide for table days, salaries""");
         Sources sources = cluster.client().sources();
         List<String> fewer = List.of("public.days");
-        Sources.NewSource unticked = new Sources.NewSource("wide", url, null, null, null, "wide", fewer, null);
-
-        assertThat(sources.databases().check(unticked).toString()).contains("also has public.salaries, and");
-        assertThatThrownBy(() -> sources.add(unticked)).hasMessageContaining("also has public.salaries, and");
+        
 
         run("sources add wide " + url + " --publication wide --table public.days,public.salaries");
         assertThatThrownBy(() -> sources.update("wide", Map.of("tables", fewer)))
-                .hasMessageContaining("also has public.salaries, and");
+                .hasMessageContaining("also stores public.salaries, which");
         sql("wide", "alter publication wide drop table salaries");
         assertThat(sources.update("wide", Map.of("tables", fewer)).name()).isEqualTo("wide");
     }

@@ -46,7 +46,7 @@ class CopyRunnerTest {
                         .tables(List.of("public.orders"))
                         .maxDeliveries(maxDeliveries),
                 new SinkLimits(3, 1 << 20, event -> 1, 1, 5_000, true),
-                new Writing(true, keepsEveryEvent, true, 0),
+                new Writing(true, keepsEveryEvent, true, false, 0),
                 copy);
         stepped.newTask(sinks, () -> 0.5, 100, name -> stepped.newThread()).start();
     }

@@ -167,7 +167,7 @@ final class Notes {
     List<Long> sink(GroupConfig config) {
         List<Long> sent = new ArrayList<>();
         ScriptedSinks sinks = new ScriptedSinks(groups);
-        sinks.add("sink", config, SinkLimits.DEFAULT, new Writing(true, true, false, 0), (term, batch) -> {
+        sinks.add("sink", config, SinkLimits.DEFAULT, new Writing(true, true, false, false, 0), (term, batch) -> {
             batch.events().forEach(event -> sent.add(event.offset()));
             return Collections.nCopies(batch.events().size(), Outcome.ACCEPTED);
         });

@@ -40,7 +40,7 @@ final class ScriptedSinks implements SinkCatalog {
     }
 
     void add(String name, GroupConfig.Builder config, SinkLimits limits, Script script) {
-        add(name, config, limits, new Writing(false, false, false, 0), script);
+        add(name, config, limits, new Writing(false, false, false, false, 0), script);
     }
 
     void add(String name, GroupConfig.Builder config, SinkLimits limits, Writing writing, Script script) {

@@ -127,7 +127,7 @@ class SinkSimulationTest {
                             1 + random.nextInt(3),
                             2_000,
                             true),
-                    new Writing(wholeTransactions, false, true, 0),
+                    new Writing(wholeTransactions, false, true, false, 0),
                     copy);
             lease(name);
         }

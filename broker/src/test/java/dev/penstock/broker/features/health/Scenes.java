@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.health;
 
+import dev.penstock.storage.model.CaptureFacts;
 import static dev.penstock.base.status.Statuses.GIB;
 import static dev.penstock.base.status.Statuses.NOW_MILLIS;
 import static dev.penstock.base.status.Statuses.candidate;
@@ -125,7 +126,7 @@ public final class Scenes {
                                 Map.of("public.users", List.of("opted_out")),
                                 List.of(),
                                 DatabaseLocale.PLAIN,
-                                ReplicaIdentities.UNKNOWN))));
+                                ReplicaIdentities.UNKNOWN, CaptureFacts.NONE))));
             case WRITES_REJECTED ->
                 withIdentities(
                         well,

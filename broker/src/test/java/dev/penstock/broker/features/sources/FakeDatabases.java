@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.storage.model.SourceDefinition;
+import dev.penstock.replicator.setup.StoredTables;
+import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.secrets.MasterKey;
@@ -53,7 +56,12 @@ public final class FakeDatabases implements Databases {
     }
 
     @Override
-    public Optional<String> leftOutTables(SourceConfig source, List<String> among) {
+    public Set<String> storedTables(SourceConfig source) {
+        return Set.of();
+    }
+
+    @Override
+    public Optional<String> refusalOfTables(SourceConfig source) {
         return Optional.empty();
     }
 
@@ -103,13 +111,13 @@ public final class FakeDatabases implements Databases {
     }
 
     @Override
-    public TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns) {
-        return new TableAlteration(List.of(), List.of());
+    public ExcludedColumns.Plan withoutColumns(SourceConfig source, Map<TableName, List<String>> columns) {
+        return new ExcludedColumns.Plan(new TableAlteration(List.of(), List.of()), SourceDefinition.EMPTY, SourceDefinition.EMPTY);
     }
 
     @Override
-    public TableAlteration withColumns(SourceConfig source, TableName table, List<String> columns) {
-        return new TableAlteration(List.of(), List.of());
+    public ExcludedColumns.Plan withColumns(SourceConfig source, TableName table, List<String> columns) {
+        return withoutColumns(source, Map.of());
     }
 
     @Override
@@ -129,11 +137,7 @@ public final class FakeDatabases implements Databases {
         return Optional.empty();
     }
 
-    @Override
-    public List<String> leaveOut(
-            SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack) {
-        return List.of();
-    }
+    
 
     /** Returns the service of the sources in these databases, beside the configured 'main'. */
     public SourceService service(LocalLog stored, Optional<MasterKey> masterKey) {

@@ -215,8 +215,8 @@ class RefusedActionsIT {
     void shouldMarkExcludedColumnsAndIncludeThemAgain() throws Exception {
         sql(
                 "create table users (id int primary key, pin int, tan int)",
-                "alter publication penstock add table users where (id > 0)");
-        send(200, "POST", SOURCE + "/exclude-columns", "{'table':'users','columns':['pin','tan']," + OWNER + "}");
+                "alter publication penstock add table users (id, pin) where (id > 0)");
+        send(200, "POST", SOURCE + "/exclude-columns", "{'table':'users','columns':['pin']}");
         assertThat(excluded("public.users")).containsExactly("pin", "tan");
 
         assertThat(include(409, "'columns':['pni']").toString()).contains("has no column pni");

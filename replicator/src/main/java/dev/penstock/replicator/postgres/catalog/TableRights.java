@@ -41,4 +41,8 @@ public record TableRights(boolean mayUseSchema, boolean hidesRows, boolean owned
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
+
+    public boolean readsAll() {
+        return mayUseSchema && !hidesRows && unreadable.isEmpty();
+    }
 }

@@ -130,7 +130,7 @@ public final class FactFinder implements AutoCloseable {
                     SlotFinder.openTransactions(connection),
                     SlotFinder.otherSlots(connection, target.slot()),
                     SlotFinder.standbySlots(connection),
-                    ValueFinder.values(connection, target.publication(), wanted.tables())));
+                    ValueFinder.values(connection, settings, wanted.tables())));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "inspecting the database");
         }

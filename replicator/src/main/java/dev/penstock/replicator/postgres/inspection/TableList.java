@@ -15,7 +15,7 @@ public record TableList(String publication, boolean publicationExists, boolean t
 
     /**
      * @param name {@code schema.table}
-     * @param published true if its changes are sent, under its own name or under that of its root or its partitions
+     * @param published true if the source stores its changes, under its own name or under that of its root or its partitions
      * @param key columns of the index that is its replica identity, else of its primary key
      * @param replicaIdentity {@code default}, {@code full}, {@code index} or {@code nothing}
      * @param estimatedRows empty if the table was never analyzed
@@ -34,7 +34,7 @@ public record TableList(String publication, boolean publicationExists, boolean t
 
     /**
      * @param type as in {@code CREATE TABLE}
-     * @param excluded true if the publication's list of columns leaves it out, and it is not generated
+     * @param excluded true if the source excludes it, or if the publication's list of columns leaves it out and it is not generated
      */
     public record Column(String name, String type, boolean nullable, boolean excluded) {}
 

@@ -35,36 +35,14 @@ public final class TableListFinder {
             order by c.relispartition, n.nspname <> 'public', n.nspname, c.relname limit ?
             """;
 
-    /** Each published table, once with its own name and once with that of each table above it. */
-    private static final String PUBLISHED = """
-            with recursive family(published, member) as (
-              select c.oid, c.oid from pg_publication_tables t join pg_namespace n on n.nspname = t.schemaname
-                join pg_class c on c.relnamespace = n.oid and c.relname = t.tablename where t.pubname = ?
-              union select f.published, i.inhparent from family f join pg_inherits i on i.inhrelid = f.member)
-            select pn.nspname, p.relname, mn.nspname, m.relname from family f
-              join pg_class p on p.oid = f.published join pg_namespace pn on pn.oid = p.relnamespace
-              join pg_class m on m.oid = f.member join pg_namespace mn on mn.oid = m.relnamespace
-            order by 1, 2
-            """;
+    
 
     private TableListFinder() {}
 
-    /** Returns the published tables that the filter selects neither by their own name nor by that of a parent. Blocks. */
-    public static List<TableName> leftOut(PgSettings settings, TableFilter wanted) throws SourceFault {
+    /** Describes the tables of the publication and their partitions, as the source has them. Blocks. */
+    public static CatalogView published(PgSettings settings) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings.forInspection())) {
-            Map<TableName, Boolean> isWanted = new LinkedHashMap<>();
-            Queries.list(
-                            admin,
-                            PUBLISHED,
-                            row -> Map.entry(
-                                    new TableName(row.getString(1), row.getString(2)),
-                                    wanted.wants(row.getString(3), row.getString(4))),
-                            settings.publication())
-                    .forEach(one -> isWanted.merge(one.getKey(), one.getValue(), Boolean::logicalOr));
-            isWanted.values().removeIf(Boolean::booleanValue);
-            return isWanted.keySet().stream()
-                    .filter(table -> !TableFilter.isWorkTable(table.schema(), table.table()))
-                    .toList();
+            return new PgTableShapes(admin, settings).published(Set.of());
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "listing the tables of publication '" + settings.publication() + "'");
         }
@@ -142,7 +120,7 @@ public final class TableListFinder {
                                 one.name(),
                                 view.typeOrText(one).declared(),
                                 !one.notNull(),
-                                one.presence() == TableShape.Presence.NOT_LISTED && !one.generated()))
+                                one.presence() == TableShape.Presence.EXCLUDED || (one.presence() == TableShape.Presence.NOT_LISTED && !one.generated())))
                         .toList());
     }
 

@@ -1,5 +1,9 @@
 package dev.penstock.replicator.postgres.inspection;
 
+import dev.penstock.replicator.postgres.rows.ValueTrials;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import java.util.Map;
 import dev.penstock.replicator.doctor.DatabaseState.Values;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.KeySpelling;
@@ -44,10 +48,9 @@ final class ValueFinder {
 
     private ValueFinder() {}
 
-    static Values values(Connection connection, String publication, List<String> wanted) throws SQLException {
-        PgTableShapes shapes = new PgTableShapes(connection, publication);
+    static Values values(Connection connection, PgSettings settings, List<String> wanted) throws SQLException, SourceFault { PgTableShapes shapes = new PgTableShapes(connection, settings);
         Set<Integer> named = shapes.oids(wanted.stream().map(TableName::parse).toList());
-        CatalogView view = shapes.published(named);
+        CatalogView view = shapes.withPartitions(shapes.published(named));
         List<TableShape> tables = view.tables().values().stream()
                 .filter(table -> table.published() || named.contains(table.oid()))
                 .toList();
@@ -55,10 +58,11 @@ final class ValueFinder {
                 .flatMap(table -> leftOutOfOrder(table, view))
                 .sorted()
                 .toList();
-        return Queries.list(
+        Map<String, String> unreadable = new ValueTrials(settings, connection).failures(view, tables, true);
+return Queries.list(
                         connection,
                         COLUMNS,
-                        row -> new Values(keys, Queries.texts(row, 1)),
+                        row -> new Values(keys, Queries.texts(row, 1), unreadable),
                         Queries.array(tables.stream().map(TableShape::oid).toList()))
                 .get(0);
     }

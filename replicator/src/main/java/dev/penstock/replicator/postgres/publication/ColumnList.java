@@ -1,5 +1,7 @@
 package dev.penstock.replicator.postgres.publication;
 
+import dev.penstock.replicator.feed.CaptureFilter;
+import java.util.TreeMap;
 import dev.penstock.replicator.doctor.ColumnExclusion;
 import dev.penstock.replicator.doctor.ColumnInclusion;
 import dev.penstock.replicator.feed.CatalogView;
@@ -24,14 +26,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What it takes to leave columns of a table out of the publication, or to publish them again. Stateless. */
+/** Reads the column lists of a publication, and finds what it takes to add columns to one. Stateless. */
 public final class ColumnList {
 
     /**
-     * What a publication lists.
+     * What a source stores, as a resource file says it.
      *
      * @param tables names and patterns
-     * @param excluded the columns that it leaves out, by table
+     * @param excluded the columns that the source or its publication leaves out, by table
      */
     public record Listing(List<String> tables, Map<String, List<String>> excluded, boolean filtersRows) {}
 
@@ -67,14 +69,33 @@ public final class ColumnList {
     public static Optional<Listing> listing(PgSettings settings) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings.forInspection())) {
             String name = settings.publication();
-            Map<String, List<String>> excluded = unlisted(admin, name, NOT_LISTED);
-            boolean filtersRows =
-                    !Queries.list(admin, ROW_FILTERS, row -> true, name).isEmpty();
+            CatalogView view = new PgTableShapes(admin, settings).published(Set.of());
+            Map<String, List<String>> excluded = new TreeMap<>(unlisted(admin, name, NOT_LISTED));
+            CaptureFilter filter = settings.capture().get();
+            for (TableShape table : view.tables().values()) {
+                if (filter.hasOwnExclusions(table)) {
+                    List<String> listed = excluded.getOrDefault(table.name().text(), List.of());
+                    excluded.put(table.name().text(), table.columns(one -> one.presence() == TableShape.Presence.EXCLUDED || listed.contains(one.name())));
+                }
+            }
+            excluded.values().removeIf(List::isEmpty);
+            boolean dropsTables = view.tables().values().stream().anyMatch(table -> table.membership().isUnnamed());
+            boolean filtersRows = !dropsTables && !Queries.list(admin, ROW_FILTERS, row -> true, name).isEmpty();
             return TableFinder.publication(admin, name)
-                    .map(found -> new Listing(found.listed(), excluded, filtersRows));
+                    .map(found -> new Listing(dropsTables ? topmost(view) : found.listed(), excluded, filtersRows));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "reading the published columns");
         }
+    }
+
+    /** Returns the tables whose changes a source stores, without those for which an ancestor stands. */
+    private static List<String> topmost(CatalogView view) {
+        return view.tables().values().stream()
+                .filter(table -> view.sends(table)
+                        && table.ancestors().stream().flatMap(one -> view.table(one.oid()).stream()).noneMatch(view::sends))
+                .map(table -> table.name().exactText())
+                .sorted()
+                .toList();
     }
 
     /**
@@ -96,104 +117,16 @@ public final class ColumnList {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Reads the catalog, and changes nothing. Blocks. */
-    public static TableAlteration without(PgSettings settings, TableName name, List<String> columns)
-            throws SourceFault {
-        try (Connection admin = PgConnections.admin(settings.forInspection())) {
-            return without(admin, settings.publication(), name, columns);
-        } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "reading the published columns");
-        }
-    }
-
-    private static TableAlteration without(Connection admin, String publication, TableName name, List<String> columns)
-            throws SQLException {
+    /** Returns what it takes to publish columns that the table's list leaves out. */
+    static TableAlteration with(Connection admin, String publication, TableShape stored, List<String> columns) throws SQLException {
         PgTableShapes shapes = new PgTableShapes(admin, publication);
-        CatalogView view = shapes.published(Set.of());
-        ColumnExclusion exclusion = find(admin, publication, view, name).orElse(null);
-        if (exclusion == null) {
-            return new TableAlteration(List.of(), List.of("no such table in the publication: " + name.text()));
+        CatalogView view = shapes.published(Set.of(stored.oid()));
+        TableShape table = view.table(stored.oid()).orElse(stored);
+        ColumnInclusion inclusion = new ColumnInclusion(admin.getMetaData().getDatabaseMajorVersion(), table, columns);
+        if (!inclusion.obstacles().isEmpty() || table.publishedColumns().containsAll(columns)) {
+            return new TableAlteration(List.of(), inclusion.obstacles());
         }
-        List<String> obstacles = exclusion.obstacles(columns);
-        // Writing the same list again records that a later column is left out on purpose.
-        if (!obstacles.isEmpty()
-                || (Collections.disjoint(columns, exclusion.table().publishedColumns())
-                        && Collections.disjoint(
-                                columns, later(admin, publication).getOrDefault(name.text(), List.of())))) {
-            return new TableAlteration(List.of(), obstacles);
-        }
-        return listing(publication, new PublishedTables(shapes, view), name, exclusion.remaining(columns));
-    }
-
-    /** Returns what it takes to publish columns that the table's list leaves out. Reads the catalog, and changes nothing. Blocks. */
-    public static TableAlteration with(PgSettings settings, TableName name, List<String> columns) throws SourceFault {
-        try (Connection admin = PgConnections.admin(settings.forInspection())) {
-            PgTableShapes shapes = new PgTableShapes(admin, settings.publication());
-            CatalogView view = shapes.published(Set.of());
-            TableShape table = view.table(name).filter(TableShape::published).orElse(null);
-            if (table == null) {
-                return new TableAlteration(List.of(), List.of("no such table in the publication: " + name.text()));
-            }
-            ColumnInclusion inclusion =
-                    new ColumnInclusion(admin.getMetaData().getDatabaseMajorVersion(), table, columns);
-            return inclusion.obstacles().isEmpty() && !table.publishedColumns().containsAll(columns)
-                    ? listing(settings.publication(), new PublishedTables(shapes, view), name, inclusion.list())
-                    : new TableAlteration(List.of(), inclusion.obstacles());
-        } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "reading the published columns");
-        }
-    }
-
-    private static TableAlteration listing(
-            String publication, PublishedTables tables, TableName name, List<String> columns) {
-        PublicationFacts facts = new PublicationFacts(publication, false, List.of(), tables.facts(), Map.of());
-        return new TableAlteration(facts.columnListStatements(name.text(), columns), List.of());
-    }
-
-    /**
-     * Publishes tables and leaves columns out in one transaction, so that no change has their values. Blocks.
-     *
-     * @return the obstacles; if there are any, nothing has changed
-     */
-    public static List<String> leaveOut(
-            PgSettings settings, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack)
-            throws SourceFault {
-        String publication = settings.publication();
-        try (Connection admin = PgConnections.admin(settings);
-                Statement statement = admin.createStatement()) {
-            statement.execute("BEGIN; SET LOCAL lock_timeout = '2s'; " + String.join("; ", publishing));
-            CatalogView view = new PgTableShapes(admin, publication).published(Set.of());
-            Map<String, List<String>> excluded = unlisted(admin, publication, NOT_LISTED);
-            List<Map.Entry<String, List<String>>> childrenFirst = columns.entrySet().stream()
-                    .filter(table ->
-                            !excluded.getOrDefault(table.getKey(), List.of()).containsAll(table.getValue()))
-                    .sorted(Comparator.comparing(table -> view.table(TableName.parse(table.getKey()))
-                            .map(shape -> -shape.ancestors().size())
-                            .orElse(0)))
-                    .toList();
-            List<String> obstacles = new ArrayList<>();
-            for (Map.Entry<String, List<String>> table : childrenFirst) {
-                TableAlteration plan = without(admin, publication, TableName.parse(table.getKey()), table.getValue());
-                obstacles.addAll(plan.obstacles());
-                statement.execute(String.join("; ", plan.statements()));
-            }
-            statement.execute(rollsBack || !obstacles.isEmpty() ? "ROLLBACK" : "COMMIT");
-            return obstacles;
-        } catch (SQLException e) {
-            throw SqlFaults.of(
-                    e, settings, "leaving columns out, for which the role must own their tables and the publication");
-        }
-    }
-
-    private static Optional<ColumnExclusion> find(
-            Connection admin, String publication, CatalogView view, TableName name) throws SQLException {
-        List<TableShape> descendants = view.tables().values().stream()
-                .filter(table ->
-                        table.ancestors().stream().anyMatch(one -> one.name().equals(name)))
-                .toList();
-        int version = admin.getMetaData().getDatabaseMajorVersion();
-        return TableFinder.publication(admin, publication)
-                .flatMap(found ->
-                        view.table(name).map(table -> new ColumnExclusion(version, found, table, descendants)));
+        PublicationFacts facts = new PublicationFacts(publication, false, List.of(), new PublishedTables(shapes, view).facts(), Map.of());
+        return new TableAlteration(facts.columnListStatements(table.name().text(), inclusion.list()), List.of());
     }
 }

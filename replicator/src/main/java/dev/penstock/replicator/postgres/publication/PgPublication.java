@@ -1,5 +1,11 @@
 package dev.penstock.replicator.postgres.publication;
 
+import dev.penstock.replicator.postgres.rows.ValueTrials;
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.storage.model.CaptureFacts;
+import dev.penstock.replicator.feed.CaptureFilter;
+import java.util.ArrayList;
+import java.util.HashMap;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.feed.CatalogView;
@@ -59,6 +65,7 @@ public final class PgPublication {
     private final Connection admin;
     private final PgTableShapes shapes;
     private final CatalogDigest relations;
+private final ValueTrials trials;
     private @Nullable Basis basis;
     private Coverage publishedTables = new Coverage(List.of(), List.of());
 
@@ -70,6 +77,7 @@ public final class PgPublication {
         this.admin = admin;
         this.shapes = new PgTableShapes(admin, settings);
         this.relations = new CatalogDigest(admin);
+this.trials = new ValueTrials(settings, admin);
     }
 
     public OptionalLong publicationOid() throws SourceFault {
@@ -127,8 +135,7 @@ public final class PgPublication {
     }
 
     /** Postgres locks a table to write its row filter, so this fails while such a table is locked, and leaves the connection usable. */
-    private void refresh(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException {
-        Queries.script(admin, "set lock_timeout = '50ms'");
+    private void refresh(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException, SourceFault { Queries.script(admin, "set lock_timeout = '50ms'");
         try {
             Coverage now = covers(view, known, patterns);
             // What was derived from an earlier result stays valid as long as it is the same object.
@@ -142,12 +149,13 @@ public final class PgPublication {
         Queries.script(admin, "reset lock_timeout");
     }
 
-    private Coverage covers(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException {
-        PublishedTables published = new PublishedTables(shapes, view);
+    private Coverage covers(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException, SourceFault { PublishedTables published = new PublishedTables(shapes, view);
         Map<String, List<String>> columns = published.columns();
         Map<String, Long> oids = published.oids();
         Map<String, String> children = children();
         children.keySet().removeAll(columns.keySet());
+        CaptureFilter filter = settings.capture().get();
+        children.values().removeIf(parent -> !columns.containsKey(parent));
         Set<String> uncovered = new TreeSet<>(children.keySet());
         Set<String> left = new TreeSet<>(known);
         left.removeAll(columns.keySet());
@@ -157,9 +165,9 @@ public final class PgPublication {
         uncovered.addAll(PatternFinder.lacking(admin, settings.publication(), oids.values(), patterns));
         ReplicaIdentities identities = new TableIdentities(
                         admin, settings.publication(), view.tables().values())
-                .ofPublication(view, settings.capture().get());
+                .ofPublication(view, filter);
         PublicationFacts facts =
-                facts(published.facts(), UnpublishedTables.read(admin, oids.values()), identities, patterns);
+                facts(view, published.facts(), UnpublishedTables.read(admin, oids.values()), identities, patterns);
         return new Coverage(
                 true,
                 List.copyOf(columns.keySet()),
@@ -171,12 +179,10 @@ public final class PgPublication {
                 facts);
     }
 
-    private PublicationFacts facts(
+    private PublicationFacts facts(CatalogView view,
             Map<String, PublicationFacts.Table> tables,
             Map<String, PublicationFacts.Unpublished> unpublished,
-            ReplicaIdentities identities,
-            List<TablePattern> patterns)
-            throws SQLException {
+            ReplicaIdentities identities, List<TablePattern> patterns) throws SQLException, SourceFault {
         Optional<Publication> found = TableFinder.publication(admin, settings.publication());
         return new PublicationFacts(
                 settings.publication(),
@@ -186,15 +192,43 @@ public final class PgPublication {
                 unpublished,
                 found.map(Publication::listed).orElse(List.of()),
                 found.filter(Publication::isRestricted).isPresent()
-                        ? ColumnList.later(admin, settings.publication())
+                        ? laterColumns(view)
                         : Map.of(),
                 UnloggedTables.read(
                         admin,
                         settings.publication(),
                         found,
                         patterns.stream().map(TablePattern::text).toList()),
-                Locales.read(admin, tables.keySet()),
-                identities);
+                Locales.read(admin, tables.keySet()), identities, capture(view, found.map(Publication::tables).orElse(Set.of())));
+    }
+
+    /** A column that the source excludes is left out on purpose. */
+    private Map<String, List<String>> laterColumns(CatalogView view) throws SQLException {
+        CaptureFilter filter = settings.capture().get();
+        Map<String, List<String>> later = ColumnList.later(admin, settings.publication());
+        Map<String, List<String>> missed = new HashMap<>();
+        for (TableShape table : view.published()) {
+            List<String> columns = new ArrayList<>(later.getOrDefault(table.name().text(), List.of()));
+            filter.excludedFrom(filter.namesOf(table)).forEach(one -> columns.remove(one.column()));
+            if (!columns.isEmpty()) {
+                missed.put(table.name().text(), columns);
+            }
+        }
+        return missed;
+    }
+
+    private CaptureFacts capture(CatalogView view, Set<TableName> listed) throws SQLException, SourceFault {
+        CaptureFilter filter = settings.capture().get();
+        return new CaptureFacts(
+                view.tables().values().stream()
+                        .filter(table -> table.membership().isUnnamed() && listed.contains(table.name()))
+                        .map(table -> table.name().text())
+                        .toList(),
+                view.tables().values().stream()
+                        .filter(filter::hasOwnExclusions)
+                        .flatMap(table -> table.asExcluded(one -> one.presence() == TableShape.Presence.EXCLUDED).stream())
+                        .toList(),
+                trials.failures(view, view.published(), false));
     }
 
     private Map<String, String> children() throws SQLException {
@@ -212,16 +246,17 @@ public final class PgPublication {
         return children;
     }
 
-    /** Returns those of the tables that exist, and whose changes are not sent under other names. */
+    /** Returns those of the tables that exist, that the source names, and whose changes are not sent under other names. */
     private List<String> unsent(Set<String> names) throws SQLException {
         Set<Integer> oids = shapes.oids(names.stream().map(TableName::parse).toList());
         if (oids.isEmpty()) {
             return List.of();
         }
         CatalogView view = shapes.withPartitions(shapes.describe(oids, List.of()));
+CaptureFilter filter = settings.capture().get();
         return oids.stream()
                 .flatMap(oid -> view.table(oid).stream())
-                .filter(table -> table.isTable() && !view.sends(table))
+                .filter(table -> table.isTable() && !view.sends(table) && filter.takes(filter.namesOf(table)))
                 .map(table -> table.name().text())
                 .toList();
     }

@@ -1,5 +1,8 @@
 package dev.penstock.broker.engine.sinks.log;
 
+import java.util.function.Predicate;
+import dev.penstock.broker.engine.planning.KeyChange;
+import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.broker.engine.events.EventRenderer;
@@ -83,14 +86,19 @@ public final class SinkReader {
 
     /** An update that becomes a dead letter is selected like any other, and fails when it is rendered. */
     private Function<GroupEvent, Optional<LaterChanges.Verdict>> incomplete(MachineView view, GroupState group) {
-        if (!isFinal() || !transforms.of(group).isShaped()) {
+        Removals removals = writing.readsLargeValues() ? null : filter.removals().orElse(null);
+        if (removals == null && (!isFinal() || !transforms.of(group).isShaped())) {
             return _ -> Optional.empty();
         }
         EventRenderer renderer = EventRenderer.forGroup(view, group, transforms, /* isFinal= */ true);
+        // The source has another value by now, which may be that of a row outside the filter. A change of the key must remove the old one.
+        Predicate<GroupEvent> needsValue = removals == null
+                ? renderer::lacksValue
+                : event -> !KeyChange.isIn(event.batch(), event.index())
+                        && (writing.isCopy() || removals.isUndecided(event.batch(), event.index()) || renderer.lacksValue(event));
         LaterChanges later = new LaterChanges(view, log.batches(), group, filter);
         return event -> LaterChanges.namedBy(event.batch(), event.index())
-                .filter(_ -> renderer.lacksValue(event)
-                        && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
+                .filter(_ -> needsValue.test(event) && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
                 .map(_ -> later.of(event, /* isReplayed= */ false));
     }
 

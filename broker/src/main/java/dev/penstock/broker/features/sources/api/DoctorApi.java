@@ -44,11 +44,11 @@ final class DoctorApi {
     /** A fix may have a statement for each table, and one for each schema. */
     private static final int MAX_STATEMENTS = 3 * MAX_TABLES;
 
-    private static final String COST_OF_COLUMN_LIST =
-            "The publication then lists the table's other columns. A column that is added later is not published until you add it to that list, and the alert columns_unpublished names it. Postgres refuses to drop a listed column or to change its type, and DROP COLUMN with CASCADE takes the table out of the publication. Earlier events keep their values.";
+    private static final String COST_OF_EXCLUSION =
+            "The source drops the values before it stores a change, also those that it has not read yet and those under a later name of the column. Postgres still sends them, and earlier events keep theirs.";
 
     private static final String COST_OF_INCLUSION =
-            "Every reader of the table then gets the values, unless its transform hides them. Earlier events stay without them, and a backfill brings those of the existing rows. If the statement lists no columns, those that are added later are published too.";
+            "Every reader of the table then gets the values, unless its transform hides them. Earlier events stay without them, and a backfill brings those of the existing rows.";
 
     /** The limit of Postgres. */
     static final int MAX_COLUMNS = 1_600;
@@ -113,14 +113,14 @@ final class DoctorApi {
     record IncludeColumnsRequest(@JsonUnwrapped ExcludeColumnsRequest of) {}
 
     record ExcludedColumns(
-            @Doc("There are none if the columns were not published.")
+            @Doc("Always empty, because nothing changes in Postgres.")
             List<String> statements,
 
             @Doc("False after a dry run.") boolean applied,
             @Doc("Sentences for people.") String cost) {}
 
     record IncludedColumns(
-            @Doc("There are none if the columns were published.")
+            @Doc("There are none unless the publication has a list of the table's columns without them.")
             List<String> statements,
 
             @Doc("False after a dry run.") boolean applied,
@@ -182,9 +182,7 @@ final class DoctorApi {
                         .named("fixSource", "Run the doctor's fixes in the database of a source.")
                         .body(FixSourceRequest.class)
                         .returns(200, DoctorReport.class, "The findings after the fixes.")
-                        .handle(call -> fix(
-                                call.body().check().target(call.parameters()),
-                                call.body().fixes()))
+                        .handle(this::fixSource)
                         .onLeader(Repeat.NEVER),
                 ofSource("GET", "/tables", Access.admin().orView())
                         .named("listTablesOfSource", "List the tables of a source's database, published or not.")
@@ -192,7 +190,7 @@ final class DoctorApi {
                         .handle(call -> tables(new Existing(call.parameters().source(), List.of())))
                         .onLeader(Repeat.SAFE),
                 command("tables")
-                        .named("addTables", "Add tables to the publication of a source, all or none.")
+                        .named("addTables", "Add tables to a source and to its publication, all or none.")
                         .body(AddTablesRequest.class)
                         .returns(200, AddedTables.class, "The tables are published. Existing rows need a backfill.")
                         .handle(call -> publish(call.parameters().source(), call.body()))
@@ -204,14 +202,14 @@ final class DoctorApi {
                 command("exclude-columns")
                         .named(
                                 "excludeColumns",
-                                "Leave columns out of the publication, so that their values never reach Penstock.")
+                                "Exclude columns from a source, so that it stores none of their values.")
                         .body(ExcludeColumnsRequest.class)
-                        .returns(200, ExcludedColumns.class, "The statements and their cost.")
+                        .returns(200, ExcludedColumns.class, "The effect.")
                         .fails(ErrorCode.RISK_NOT_ACCEPTED)
                         .handle(this::excludeColumns)
                         .onLeader(Repeat.SAFE),
                 command("include-columns")
-                        .named("includeColumns", "Publish columns that the publication leaves out.")
+                        .named("includeColumns", "Store columns that the source or its publication leaves out.")
                         .body(IncludeColumnsRequest.class)
                         .returns(200, IncludedColumns.class, "The statements and their effect.")
                         .handle(call -> includeColumns(
@@ -226,6 +224,13 @@ final class DoctorApi {
     private CompletableFuture<Reply<DoctorReport>> fix(Target target, Fixes fixes) {
         return doctor.fix(target, fixes.statements(), fixes.as().map(OtherRole::account))
                 .thenApply(DoctorApi::report);
+    }
+
+    /** The source names the tables that a fix is to publish. */
+    private CompletableFuture<Reply<DoctorReport>> fixSource(Call<SourcePath, FixSourceRequest> call) {
+        CheckSourceRequest check = call.body().check();
+        return fix(check.target(call.parameters()), call.body().fixes())
+                .thenCompose(report -> sources.nameTables(call.parameters().source(), check.tables()).thenApply(named -> report));
     }
 
     private CompletableFuture<Reply<DatabaseTables>> tables(Target target) {
@@ -244,19 +249,12 @@ final class DoctorApi {
         if (!readers.isEmpty()) {
             throw Refused.of(readers, "No column was excluded.");
         }
-        return doctor.excludeColumns(
-                        call.parameters().source(),
-                        table,
-                        request.columns(),
-                        request.as().map(OtherRole::account),
-                        request.dryRun())
-                .thenApply(statements ->
-                        Reply.ok(new ExcludedColumns(statements, !request.dryRun(), COST_OF_COLUMN_LIST)));
+        return sources.columns().exclude(call.parameters().source(), table, request.columns(), request.dryRun()).thenApply(done -> Reply.ok(new ExcludedColumns(List.of(), !request.dryRun(), COST_OF_EXCLUSION)));
     }
 
     private CompletableFuture<Reply<IncludedColumns>> includeColumns(String source, ExcludeColumnsRequest request) {
         TableName table = BackfillApi.checkedTable(request.table());
-        return doctor.includeColumns(
+        return sources.columns().include(
                         source, table, request.columns(), request.as().map(OtherRole::account), request.dryRun())
                 .thenApply(
                         statements -> Reply.ok(new IncludedColumns(statements, !request.dryRun(), COST_OF_INCLUSION)));

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.api;
 
+import dev.penstock.storage.model.SourceDefinition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The member {@code excluded_columns} of a source in a resource file. Only the publication stores it. Stateless. */
+/** The member {@code excluded_columns} of a source in a resource file. An export also has those that the publication leaves out. Stateless. */
 final class ExcludedColumnsMember {
 
     static final String NAME = "excluded_columns";
@@ -25,7 +26,7 @@ final class ExcludedColumnsMember {
                     Member.json(
                             "type: [object, string], additionalProperties: { type: array, items: { type: string } }",
                             ExcludedColumnsMember::canonical),
-                    "The columns that the publication must leave out, by table.")
+                    "The columns whose values the source must not store, by table.")
             .byDefault(Member.object());
 
     private ExcludedColumnsMember() {}
@@ -67,11 +68,11 @@ final class ExcludedColumnsMember {
         return columns;
     }
 
-    /** A file need not name all excluded columns, because applying it never publishes one. */
-    static boolean isMet(Resource wanted, Resource exported) {
+    /** A file need not name all excluded columns, because applying it never includes one. It may have their former names. */
+    static boolean isMet(Resource wanted, Resource exported, SourceDefinition definition) {
         Map<String, List<String>> excluded = of(exported);
-        return of(wanted).entrySet().stream()
-                .allMatch(table ->
-                        excluded.getOrDefault(table.getKey(), List.of()).containsAll(table.getValue()));
+        return of(wanted).entrySet().stream().allMatch(table -> table.getValue().stream()
+                .allMatch(column -> excluded.getOrDefault(table.getKey(), List.of()).contains(column)
+                        || definition.excluded().stream().anyMatch(one -> one.table().text().equals(table.getKey()) && one.column().equals(column))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.api;
 
+import dev.penstock.broker.features.sources.FilterCheck;
 import static dev.penstock.broker.features.sources.api.SourceRequests.API;
 import static dev.penstock.broker.features.sources.api.SourceRequests.FOR_DATABASE;
 import static dev.penstock.broker.features.sources.api.SourceRequests.command;
@@ -72,8 +73,10 @@ final class SourceChanges {
 
     private final SourceService service;
     private final SourceApi sources;
+private final FilterCheck filters;
 
-    SourceChanges(SourceService service, SourceApi sources) {
+    SourceChanges(SourceService service, SourceApi sources, FilterCheck filters) {
+this.filters = filters;
         this.service = service;
         this.sources = sources;
     }
@@ -173,7 +176,7 @@ final class SourceChanges {
 
     private CompletableFuture<Reply<ForgottenTable>> forget(String name, ForgetTableRequest request) {
         TableName table = BackfillApi.checkedTable(request.table());
-        return service.forget(name, table)
+        return service.forget(name, table, filters.publication(name).capture().unnamedTables().contains(table.text()))
                 .thenApply(done ->
                         Reply.ok(new ForgottenTable(table.text(), done.known())).withLogIndex(done.logIndex()));
     }

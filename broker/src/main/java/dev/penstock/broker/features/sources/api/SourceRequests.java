@@ -51,7 +51,7 @@ public final class SourceRequests {
 
             @Doc("The default is `penstock`.") Optional<String> publication,
 
-            @Doc("The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`.")
+            @Doc("The tables that the source stores, each as `schema.table` or as a pattern such as `public.*`. The default is its whole publication.")
             @Default("")
             @Range(max = MAX_TABLES)
             List<String> tables) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.api;
 
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.config.ConnectionString;
@@ -82,7 +83,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
             Member.of(
                             "tables",
                             Member.set(0, SourceRequests.MAX_TABLES, table -> table),
-                            "The tables and patterns that the publication must have. Missing ones are added to it.")
+                            "The tables and patterns that the source stores. Those that the publication lacks are added to it.")
                     .byDefault(Member.array(List.of())),
             ExcludedColumnsMember.SETTING,
             OldValuesMember.SETTING);
@@ -153,7 +154,9 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         publications.awaitRefresh(source.name());
         Published published = publications.published(source.name());
         List<String> own = source.setup().tables();
-        List<String> listed = published.known() ? published.facts().listed() : sources.knownTables(source.name());
+        List<String> named = sources.configOf(source.name()).map(config -> config.capture().get().tables()).orElse(List.of());
+        List<String> listed = !named.isEmpty() && !named.contains("*.*") ? named
+                : published.known() ? published.facts().listed() : sources.knownTables(source.name());
         // A source without tables demands a publication that exists, which is better than one that differs from its
         // owner's.
         if (own.isEmpty()
@@ -169,12 +172,12 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                                 .name()
                                 .filter(selected::wants)
                                 .isEmpty());
-        Stream<String> kept = own.stream()
-                .filter(table -> TablePattern.parse(table)
-                        .name()
-                        .filter(name -> publications.isLeftOut(source.name(), name))
-                        .isEmpty());
-        return Stream.concat(kept, gained).distinct().sorted().toList();
+        
+        return Stream.concat(own.stream(), gained).filter(table -> isPublished(source.name(), table)).distinct().sorted().toList();
+    }
+
+    private boolean isPublished(String source, String table) {
+        return TablePattern.parse(table).name().filter(name -> publications.isLeftOut(source, name)).isEmpty();
     }
 
     @Override
@@ -240,7 +243,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         Resource exported = exported(present);
         members.set(
                 ExcludedColumnsMember.NAME,
-                (ExcludedColumnsMember.isMet(wanted, exported) ? wanted : exported)
+                (ExcludedColumnsMember.isMet(wanted, exported, sources.definitionOf(present.name())) ? wanted : exported)
                         .members()
                         .get(ExcludedColumnsMember.NAME));
         return present.with(members).agreeingWith(wanted, exported);
@@ -276,12 +279,11 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         });
     }
 
-    private void leaveOutColumns(Change change, boolean rollsBack) {
-        Map<String, List<String>> columns = ExcludedColumnsMember.of(change.resource());
-        if (change.sets(ExcludedColumnsMember.NAME) && !columns.isEmpty()) {
-            sources.doctor()
-                    .leaveOut(described(change.resource()), columns, rollsBack)
-                    .join();
+    private void leaveOutColumns(Change change, boolean dryRun) {
+        if (change.sets(ExcludedColumnsMember.NAME)) {
+            Map<TableName, List<String>> columns = new HashMap<>();
+            ExcludedColumnsMember.of(change.resource()).forEach((table, names) -> columns.put(TableName.parse(table), names));
+            sources.columns().exclude(described(change.resource()), columns, dryRun).join();
         }
     }
 
@@ -293,9 +295,9 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 List.of("Postgres retains WAL for the slot " + slot + " until Penstock has read it.");
             case UPDATE ->
                 change.effectsOfMembers(member -> switch (member) {
-                    case "tables" -> "New tables are added to the publication.";
+                    case "tables" -> "The source stores new tables, which are added to the publication, and stops storing those that are taken out.";
                     case ExcludedColumnsMember.NAME ->
-                        "No reader of the publication gets these columns any more. A column that is excluded stays so.";
+                        "The source stores no further value of these columns. A column that is excluded stays so.";
                     case OldValuesMember.NAME -> OldValuesMember.EFFECT;
                     default -> "The source connects again, and continues at its position.";
                 });

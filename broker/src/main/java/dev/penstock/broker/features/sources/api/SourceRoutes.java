@@ -27,7 +27,7 @@ public final class SourceRoutes {
             ReaderPool readers) {
         SourceApi sources =
                 new SourceApi(state, cluster, control, new SourceFigures(service, statuses), backfills, readers);
-        SourceChanges changes = new SourceChanges(service, sources);
+        SourceChanges changes = new SourceChanges(service, sources, backfills.filterCheck());
         DoctorApi doctor = new DoctorApi(service, backfills.filterCheck());
         OldValuesApi oldValues = new OldValuesApi(service.oldValues(), backfills.filterCheck());
         BackfillApi backfillApi = new BackfillApi(backfills, readers);

@@ -69,7 +69,7 @@ final class OldValueWarnings {
         return ofOldValues(
                 Action.DELETE,
                 table -> !selection.removesRows && !selection.mayMatch(table, Action.DELETE),
-                tables -> "the filter never selects the action delete of " + NameHints.listed(tables)
+                tables -> "the filter cannot decide the deletes of " + NameHints.listed(tables)
                         + ", because a delete has only the columns of the replica identity ("
                         + String.join(", ", selection.identity(tables.get(0)).orElseThrow()) + ")",
                 forDeletes());
@@ -97,7 +97,7 @@ final class OldValueWarnings {
                                         .anyMatch(member -> member.part() != RowMember.Part.CHANGES
                                                 && withoutOldValue(table).contains(member.column())),
                         tables -> "the filter reads columns that the deletes of " + NameHints.listed(tables) + " lack"
-                                + ONLY_IDENTITY + ", so it can pass over deletes of rows that match",
+                                + ONLY_IDENTITY + ", so it cannot decide them",
                         forDeletes()));
     }
 
@@ -232,11 +232,15 @@ final class OldValueWarnings {
     }
 
     private Optional<Warning> ofUnchanged(Predicate<TableName> isAffected, Function<List<TableName>, String> text) {
-        return affected(Action.UPDATE, table -> !selection.published.wholeRows() && isAffected.test(table))
+        boolean reads = selection.published.wholeRows();
+        Map<String, String> unreadable = selection.published.facts().capture().unreadable();
+        return affected(Action.UPDATE, table -> (!reads || unreadable.containsKey(table.text())) && isAffected.test(table))
                 .map(tables -> selection.lackingOldValues(
                         Risk.MISSING_LARGE_VALUES,
                         text,
-                        "With `penstock sources update --whole-rows` the source reads such values from the table",
+                        reads
+                                ? "The source cannot read such values from " + tables.getFirst().text() + ", because " + unreadable.get(tables.getFirst().text())
+                                : "With `penstock sources update --whole-rows` the source reads such values from the table",
                         tables));
     }
 

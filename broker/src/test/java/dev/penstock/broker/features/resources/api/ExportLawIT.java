@@ -137,8 +137,8 @@ class ExportLawIT {
 
     @Test
     void shouldNameALaterColumnUntilItIsExcludedToo() throws Exception {
-        exclude("a", "card");
-        sql("alter table a add opted_out bool");
+        sql("alter publication shop drop table a; alter publication shop add table a (id, status, note, secret)");
+sql("alter table a add opted_out bool");
 
         await().atMost(TestCluster.TIMEOUT).until(() -> alerts().contains("public.a.opted_out"));
         assertThat(alerts()).contains("columns_unpublished").doesNotContain("public.a.card");
@@ -148,7 +148,7 @@ class ExportLawIT {
     }
 
     @Test
-    void shouldPublishNothingUnlessTheColumnsOfAPausedSourceStayOut() throws Exception {
+    void shouldStoreNothingUnlessTheColumnsOfAPausedSourceStayOut() throws Exception {
         exclude("a", "card");
         post("/v1/sources/shop/pause", "{}");
         sql("alter table a rename card to iban");
@@ -160,7 +160,7 @@ class ExportLawIT {
         Map.of(
                         "{\"public.a\":[\"card\"]}", "has no column card",
                         "{\"public.a\":[\"id\"]}", "belongs to the key",
-                        "{\"public.c\":[\"iban\"]}", "no such table",
+                        "{\"public.z\":[\"iban\"]}", "no such table",
                         "[\"iban\"]", "columns by table",
                         "\"unknown\"", "did not respond")
                 .forEach((value, cause) -> assertThatThrownBy(
@@ -172,8 +172,9 @@ class ExportLawIT {
 
         apply(yaml.readTree(exported));
         assertThat(apply(yaml.readTree(exported.replace(excluded, "{}")))).isEmpty();
-        assertThat(cluster.postgres().query(published))
-                .containsExactly("{id,status,note,secret}", "{id,status,note,secret,card}");
+        sql("insert into a (id, iban) values (77, 'DE02')");
+await().atMost(TestCluster.TIMEOUT).until(() -> cluster.client().json("/v1/streams/shop/events").contains("\"id\":77"));
+assertThat(cluster.client().json("/v1/streams/shop/events")).doesNotContain("iban", "DE02");
     }
 
     private void change(Random random, int step) throws Exception {

@@ -100,8 +100,8 @@ class FilterWarningsTest {
             ``              | `` | record.status == 'paid'     | action delete of public.orders
             *.bills         | `` | record.total > 1            | action delete of tenant_2.bills,
             public.orders   | `` | record.status == 'paid' or record.id == 1 | the deletes of public.orders lack
-            public.orders   | `` | coalesce(record.status, '') == 'paid' | can pass over deletes
-            public.orders   | `` | record.status == null | can pass over deletes
+            public.orders   | `` | coalesce(record.status, '') == 'paid' | so it cannot decide them
+            public.orders   | `` | record.status == null | so it cannot decide them
             public.orders   | update | record.status.code == 1 | reads record.status, which an update of public.orders lacks
             public.orders   | update | 'a' in record.status    | if the value is large
             public.orders   | update | lower(record.status) like '%a%' | if the value is large

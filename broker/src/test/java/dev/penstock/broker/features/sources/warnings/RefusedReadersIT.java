@@ -164,7 +164,7 @@ class RefusedReadersIT {
                     .untilAsserted(() -> assertThat(send(400, "POST", "/v1/groups", "{'name':'paused'," + lacking + "}")
                                     .at("/risks/0/cause")
                                     .asText())
-                            .contains("never selects the action delete", "last seen"));
+                            .contains("cannot decide the deletes", "last seen"));
             send(400, "POST", "/v1/streams/main/tokens", "{" + lacking + "}");
             send(201, "POST", "/v1/groups", "{'name':'whole'," + whole + "}");
         } finally {
