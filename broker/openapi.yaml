@@ -3998,7 +3998,7 @@ paths:
       operationId: addTables
       tags:
       - sources
-      summary: "Add tables to the publication of a source, all or none."
+      summary: "Add tables to a source and to its publication, all or none."
       security:
       - bearer:
         - admin
@@ -4037,57 +4037,12 @@ paths:
           $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
-  /v1/sources/{source}/replica-identity:
-    post:
-      operationId: setFullIdentity
-      tags:
-      - sources
-      summary: "Give tables and their partitions REPLICA IDENTITY FULL, all or none."
-      description: "Their updates and deletes then have all old values, for which Postgres writes the whole old row to the WAL."
-      security:
-      - bearer:
-        - admin
-      parameters:
-      - name: source
-        in: path
-        schema:
-          type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
-        required: true
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SetFullIdentityRequest"
-      responses:
-        "200":
-          description: The statements and their cost.
-          headers:
-            penstock-log-index:
-              $ref: "#/components/headers/LogIndex"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/FullIdentity"
-        "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
-        "401":
-          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
-        "403":
-          $ref: "#/components/responses/Problem.FORBIDDEN"
-        "404":
-          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
-        "409":
-          $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
-        "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/sources/{source}/exclude-columns:
     post:
       operationId: excludeColumns
       tags:
       - sources
-      summary: "Leave columns out of the publication, so that their values never reach Penstock."
+      summary: "Exclude columns from a source, so that it stores none of their values."
       security:
       - bearer:
         - admin
@@ -4106,7 +4061,7 @@ paths:
               $ref: "#/components/schemas/ExcludeColumnsRequest"
       responses:
         "200":
-          description: The statements and their cost.
+          description: The effect.
           headers:
             penstock-log-index:
               $ref: "#/components/headers/LogIndex"
@@ -4131,7 +4086,7 @@ paths:
       operationId: includeColumns
       tags:
       - sources
-      summary: Publish columns that the publication leaves out.
+      summary: Store columns that the source or its publication leaves out.
       security:
       - bearer:
         - admin
@@ -4160,6 +4115,51 @@ paths:
                 $ref: "#/components/schemas/IncludedColumns"
         "400":
           $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sources/{source}/replica-identity:
+    post:
+      operationId: setFullIdentity
+      tags:
+      - sources
+      summary: "Give tables and their partitions REPLICA IDENTITY FULL, all or none."
+      description: "Their updates and deletes then have all old values, for which Postgres writes the whole old row to the WAL. The source adds them to its `old_values`, and so does the same for their later partitions."
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: source
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        required: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SetFullIdentityRequest"
+      responses:
+        "200":
+          description: The statements and their cost.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FullIdentity"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -7933,7 +7933,7 @@ components:
           items:
             type: string
           maxItems: 1000
-          description: "The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`."
+          description: "The tables that the source stores, each as `schema.table` or as a pattern such as `public.*`. The default is its whole publication."
         numeric:
           type: string
           enum:
@@ -7988,6 +7988,22 @@ components:
           description: The statements that were run. There are none if all tables were published.
       required:
       - applied
+    AddedWal:
+      type: object
+      description: "The WAL that REPLICA IDENTITY FULL adds for a table, by the statistics of Postgres."
+      properties:
+        table:
+          type: string
+        bytes_per_change:
+          type: integer
+          format: int64
+          description: The average size of a row with its large values. It is missing if the table has no statistics.
+        bytes_per_day:
+          type: integer
+          format: int64
+          description: It is missing too if Postgres has counted no updates or deletes.
+      required:
+      - table
     Alert:
       type: object
       properties:
@@ -8938,7 +8954,7 @@ components:
           items:
             type: string
           maxItems: 1000
-          description: "The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`."
+          description: "The tables that the source stores, each as `schema.table` or as a pattern such as `public.*`. The default is its whole publication."
         numeric:
           type: string
           enum:
@@ -8978,7 +8994,7 @@ components:
           type: boolean
         excluded:
           type: boolean
-          description: "True if the publication lists the table's columns without this one, which is not generated."
+          description: "True if the source excludes it, or if the publication lists the table's columns without this one, which is not generated."
       required:
       - name
       - type
@@ -8991,7 +9007,7 @@ components:
           type: string
         published:
           type: boolean
-          description: "True if its changes are sent, under its own name or that of its root or its partitions."
+          description: "True if the source stores its changes, under its own name or that of its root or its partitions."
         partitioned:
           type: boolean
         partition_of:
@@ -9818,6 +9834,7 @@ components:
           - replica_identity
           - query
           - time_zone
+          - local_time
           - key_spelling
         status:
           type: string
@@ -9978,7 +9995,7 @@ components:
           type: array
           items:
             type: string
-          description: "The TOAST columns that did not change. In the record such a value can be newer than the event, or missing."
+          description: "The TOAST columns that did not change. The record has the exact value of such a column, or lacks it."
         metadata:
           $ref: "#/components/schemas/EventMetadata"
         cut:
@@ -10049,6 +10066,15 @@ components:
           items:
             type: string
           description: The columns of `unchanged` whose values the source could not read from the table.
+        superseded_by:
+          $ref: "#/components/schemas/SupersedingChange"
+          description: The later change of the row because of which the event lacks the values of `unread`.
+        old_row:
+          type: string
+          enum:
+          - full
+          - key
+          description: "Whether Postgres has sent the whole old row of an update, or only its replica identity. It is present only if the row is in a partition with another replica identity than the table under whose name it is published."
         context:
           type: object
           additionalProperties: true
@@ -10137,7 +10163,7 @@ components:
           type: array
           items:
             type: string
-          description: There are none if the columns were not published.
+          description: "Always empty, because nothing changes in Postgres."
         applied:
           type: boolean
           description: False after a dry run.
@@ -10301,7 +10327,7 @@ components:
           items:
             type: string
           maxItems: 1000
-          description: "The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`."
+          description: "The tables that the source stores, each as `schema.table` or as a pattern such as `public.*`. The default is its whole publication."
         numeric:
           type: string
           enum:
@@ -10389,11 +10415,20 @@ components:
           description: False after a dry run.
         cost:
           type: string
-          description: Sentences for people.
+          description: "Sentences for people, with the estimates."
+        estimates:
+          type: array
+          items:
+            $ref: "#/components/schemas/AddedWal"
+        needs_owner:
+          type: boolean
+          description: "True if the source's role may not run the statements, so that they need the owner of the tables."
       required:
       - statements
       - applied
       - cost
+      - estimates
+      - needs_owner
     Group:
       type: object
       properties:
@@ -10937,7 +10972,7 @@ components:
           type: array
           items:
             type: string
-          description: There are none if the columns were published.
+          description: There are none unless the publication has a list of the table's columns without them.
         applied:
           type: boolean
           description: False after a dry run.
@@ -13794,6 +13829,9 @@ components:
         prune:
           type: boolean
           description: Deletes the resources that the document does not have. The default is `false`.
+        assume_old_values:
+          type: boolean
+          description: Plans as if `setFullIdentity` had been called for the tables whose old values consumers need. The default is `false`.
       required:
       - resources
       additionalProperties: false
@@ -14162,7 +14200,7 @@ components:
           type: string
         sql:
           type: string
-          description: The statements that cure it. It is empty if there are none.
+          description: The statements that cure it. It is empty if none are known to be safe.
         alternative:
           type: string
           description: What works without them. It may be empty.
@@ -14170,7 +14208,7 @@ components:
           type: array
           items:
             type: string
-          description: The tables for which `setFullIdentity` cures it.
+          description: "The tables for which `setFullIdentity` cures it. There are none if that is not safe, and `alternative` then says why."
       required:
       - risk
       - cause
@@ -14418,6 +14456,9 @@ components:
           items:
             $ref: "#/components/schemas/RefusedRisk"
           description: The risks that the resource does not accept.
+        stream:
+          type: string
+          description: The stream of the consumer that runs these risks.
       required:
       - key
       - message
@@ -14997,6 +15038,9 @@ components:
         dry_run:
           type: boolean
           description: "Return the statements, and run none. The default is `false`."
+        remove:
+          type: boolean
+          description: "Takes the tables out of the source's `old_values`, and gives them the default replica identity where that is safe. The default is `false`."
       required:
       - tables
       additionalProperties: false
@@ -16110,6 +16154,27 @@ components:
             $ref: "#/components/schemas/Stream"
       required:
       - streams
+    SupersedingChange:
+      type: object
+      description: "An update, a delete or a truncate, which can be in the same transaction."
+      properties:
+        action:
+          type: string
+          enum:
+          - insert
+          - update
+          - delete
+          - truncate
+          - read
+          - message
+          - gap
+          - schema
+        commit_lsn:
+          type: string
+          pattern: "^[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}$"
+      required:
+      - action
+      - commit_lsn
     TableChoice:
       type: object
       properties:
@@ -17053,7 +17118,7 @@ components:
           items:
             type: string
           maxItems: 1000
-          description: "The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`."
+          description: "The tables that the source stores, each as `schema.table` or as a pattern such as `public.*`. The default is its whole publication."
         numeric:
           type:
           - string

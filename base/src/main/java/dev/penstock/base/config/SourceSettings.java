@@ -53,7 +53,8 @@ public record SourceSettings(
 
         @ConfigKey(
                 key = "tables",
-                doc = "The tables or patterns that the source stores, by default its whole publication. A missing publication is created from them.",
+                doc =
+                        "The tables or patterns that the source stores, by default its whole publication. A missing publication is created from them.",
                 pattern = SourceSettings.TABLE,
                 patternInWords = SourceSettings.TABLE_IN_WORDS)
         List<String> tables,

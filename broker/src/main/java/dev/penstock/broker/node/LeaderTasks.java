@@ -1,6 +1,5 @@
 package dev.penstock.broker.node;
 
-import dev.penstock.broker.features.sources.ExcludedColumnsTask;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.base.ports.LeaderView;
@@ -13,6 +12,7 @@ import dev.penstock.broker.features.backups.HistoryTask;
 import dev.penstock.broker.features.deadletters.DeadLetterTask;
 import dev.penstock.broker.features.deadletters.MoveTaskRunner;
 import dev.penstock.broker.features.deadletters.ReplayedLetterTask;
+import dev.penstock.broker.features.sources.ExcludedColumnsTask;
 import dev.penstock.broker.features.sources.NewSourceTask;
 import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.streams.DiskShareInputs;
@@ -174,7 +174,7 @@ public final class LeaderTasks implements AutoCloseable {
                 new RepeatedProposal(new HistoryTask(cluster, state), submitter, state, scheduler, term),
                 new RepeatedProposal(new NewSourceTask(state.formedAtLevel()), submitter, state, scheduler, term),
                 new RepeatedProposal(new ExcludedColumnsTask(sources), submitter, state, scheduler, term),
-new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),
+                new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new RetentionTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new VersionRetentionTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new DiskShareTask(diskShares), submitter, state, scheduler, term),

@@ -1,12 +1,12 @@
 package dev.penstock.replicator.doctor;
 
-import java.util.Map;
 import dev.penstock.storage.model.IdentityAdvice;
 import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.RejectedWrites;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -1,7 +1,6 @@
 package dev.penstock.replicator.doctor;
 
 import dev.penstock.base.settings.CaptureSettings;
-import java.util.Map;
 import dev.penstock.replicator.doctor.DatabaseState.Replication;
 import dev.penstock.replicator.doctor.DatabaseState.Role;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
@@ -10,6 +9,7 @@ import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Checks the privileges of the role. Pure. */
@@ -81,7 +81,9 @@ final class RoleChecks {
         if (lacking.isEmpty() && !unreadable.isEmpty() && target.options().getOrDefault(CaptureSettings.WHOLE_ROWS)) {
             return Finding.warn(
                     Check.SELECT_PRIVILEGE,
-                    ListText.some(unreadable.entrySet().stream().map(table -> table.getKey() + " cannot be read, because " + table.getValue()).toList()),
+                    ListText.some(unreadable.entrySet().stream()
+                            .map(table -> table.getKey() + " cannot be read, because " + table.getValue())
+                            .toList()),
                     "the source reads the large values that an update has not changed, and events lack them if that fails",
                     Fix.byHand("remove the cause, or run penstock sources replica-identity for these tables"));
         }

@@ -1,11 +1,10 @@
 package dev.penstock.replicator.feed;
 
-import java.util.Optional;
 import dev.penstock.replicator.pgoutput.Relation;
-import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,9 +56,11 @@ public final class CaptureFilter {
                 ofTable.add(version.name());
                 version.ancestors().forEach(ancestor -> ofTable.add(ancestor.name()));
                 formerNames.put(version.origin().oid(), ofTable);
-if (!version.ancestors().isEmpty()) {
- families.add(Map.entry(version.ancestors(), version.columns().stream().map(TableColumn::name).collect(Collectors.toSet())));
-}
+                if (!version.ancestors().isEmpty()) {
+                    families.add(Map.entry(
+                            version.ancestors(),
+                            version.columns().stream().map(TableColumn::name).collect(Collectors.toSet())));
+                }
                 version.ancestors()
                         .forEach(ancestor -> formerNames
                                 .computeIfAbsent(ancestor.oid(), _ -> new HashSet<>())
@@ -95,9 +97,12 @@ if (!version.ancestors().isEmpty()) {
 
     /** @param now the table in the catalog, which can be several migrations ahead of the announcement */
     public Set<TableName> namesOf(Relation announced, Optional<TableShape> now) {
-        Set<TableName> all = new HashSet<>(namesOf(announced.oid(), new TableName(announced.schema(), announced.name()), List.of()));
+        Set<TableName> all =
+                new HashSet<>(namesOf(announced.oid(), new TableName(announced.schema(), announced.name()), List.of()));
         now.ifPresent(table -> all.addAll(namesOf(table)));
-        boolean isPublished = now.filter(table -> table.membership().terms() != 0 || table.membership().isUnnamed()).isPresent();
+        boolean isPublished = now.filter(table ->
+                        table.membership().terms() != 0 || table.membership().isUnnamed())
+                .isPresent();
         if (!isPublished && !formerNames.containsKey(announced.oid())) {
             all.addAll(rootsWithColumnsOf(announced));
         }
@@ -110,8 +115,13 @@ if (!version.ancestors().isEmpty()) {
         for (Map.Entry<List<TableVersion.Ancestor>, Set<String>> family : families) {
             TableVersion.Ancestor parent = family.getKey().getFirst();
             Set<TableName> above = namesOf(parent.oid(), parent.name(), family.getKey());
-            Set<String> columns = relation.columns().stream().map(Relation.Column::name).collect(Collectors.toCollection(HashSet::new));
-            excludedFrom(above).stream().map(ExcludedColumn::column).filter(name -> !family.getValue().contains(name)).forEach(columns::remove);
+            Set<String> columns = relation.columns().stream()
+                    .map(Relation.Column::name)
+                    .collect(Collectors.toCollection(HashSet::new));
+            excludedFrom(above).stream()
+                    .map(ExcludedColumn::column)
+                    .filter(name -> !family.getValue().contains(name))
+                    .forEach(columns::remove);
             if (columns.equals(family.getValue())) {
                 roots.addAll(above);
             }
@@ -131,7 +141,8 @@ if (!version.ancestors().isEmpty()) {
 
     /** Returns whether the definition excludes columns from this table itself, and not only from an ancestor. */
     public boolean hasOwnExclusions(TableShape table) {
-        return !excluded.isEmpty() && !excludedFrom(namesOf(table.oid(), table.name(), List.of())).isEmpty();
+        return !excluded.isEmpty()
+                && !excludedFrom(namesOf(table.oid(), table.name(), List.of())).isEmpty();
     }
 
     /** Returns whether the definition says that the table is to have REPLICA IDENTITY FULL. */

@@ -26,7 +26,8 @@ public record RelatedTable(
         List<Leaf> leaves,
         boolean hasSchemaPrivilege,
         boolean hidesRows,
-        List<RejectedWrites> rejections, boolean sourceNamesTables) {
+        List<RejectedWrites> rejections,
+        boolean sourceNamesTables) {
 
     /**
      * @param readable whether the source's role may select it

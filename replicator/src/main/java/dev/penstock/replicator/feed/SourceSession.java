@@ -1,6 +1,5 @@
 package dev.penstock.replicator.feed;
 
-import java.util.stream.Stream;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.model.Lsn;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Session with the source database: catalog queries, and at most one stream. One thread. Calls block briefly. */
 public interface SourceSession extends AutoCloseable {
@@ -192,8 +192,11 @@ public interface SourceSession extends AutoCloseable {
         }
 
         public Coverage withUncovered(List<String> more) {
-            List<String> all = Stream.concat(uncovered.stream(), more.stream()).sorted().toList();
-            return more.isEmpty() ? this : new Coverage(known, tables, all, columns, oldValues, oids, children, publication);
+            List<String> all =
+                    Stream.concat(uncovered.stream(), more.stream()).sorted().toList();
+            return more.isEmpty()
+                    ? this
+                    : new Coverage(known, tables, all, columns, oldValues, oids, children, publication);
         }
 
         /** Returns a sentence for each table whose updates or deletes Postgres refuses because it is published. */

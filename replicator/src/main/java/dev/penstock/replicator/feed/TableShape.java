@@ -1,7 +1,7 @@
 package dev.penstock.replicator.feed;
 
-import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableTrait;

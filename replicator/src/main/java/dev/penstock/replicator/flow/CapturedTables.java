@@ -1,26 +1,27 @@
 package dev.penstock.replicator.flow;
 
-import dev.penstock.replicator.render.TableRenderer;
-import dev.penstock.replicator.toast.ToastTable;
-import dev.penstock.storage.model.ExcludedColumn;
-import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.TableName;
-import dev.penstock.replicator.pgoutput.PgOutputMessage.RowChange;
-import dev.penstock.replicator.pgoutput.MalformedMessageException;
-import dev.penstock.replicator.pgoutput.Projection;
-import dev.penstock.replicator.pgoutput.Relation;
-import dev.penstock.replicator.versions.TableVersions;
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
-import dev.penstock.replicator.feed.CaptureFilter;
-import java.util.function.Supplier;
-import java.util.Optional;
+import dev.penstock.replicator.pgoutput.MalformedMessageException;
+import dev.penstock.replicator.pgoutput.PgOutputMessage.RowChange;
+import dev.penstock.replicator.pgoutput.Projection;
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.replicator.toast.ToastTable;
+import dev.penstock.replicator.versions.TableVersions;
+import dev.penstock.storage.model.ExcludedColumn;
+import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.TableName;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.HashSet;
-import java.util.Set;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
 /** Applies the source's definition to the tables that one connection announces, before anything of their changes is rendered. One thread. */
 final class CapturedTables {
 
@@ -77,10 +78,12 @@ final class CapturedTables {
         }
         Projection projection = exclusion.projection();
         if (projection.droppedKey().isPresent()) {
-            String table = TableName.text(projection.sent().schema(), projection.sent().name());
+            String table =
+                    TableName.text(projection.sent().schema(), projection.sent().name());
             throw new SourceFault.Stop(
                     SourceFault.KEY_EXCLUDED,
-                    Failure.of("the excluded column " + projection.droppedKey().get() + " has become a part of the key of " + table
+                    Failure.of("the excluded column " + projection.droppedKey().get()
+                            + " has become a part of the key of " + table
                             + ", by which events identify their row; nothing is skipped, and the source continues here after"
                             + " penstock sources include-column"));
         }
@@ -90,13 +93,19 @@ final class CapturedTables {
     /** Describes a table as Postgres sends it. It follows {@link TableVersions#before}. */
     ToastTable asSent(TableRenderer table) {
         Relation stored = table.relation();
-        long membership = versions.versionOf(stored).map(version -> version.origin().terms().membership()).orElse(0L);
+        long membership = versions.versionOf(stored)
+                .map(version -> version.origin().terms().membership())
+                .orElse(0L);
         TableVersions.Exclusion exclusion = exclusions.get(stored.oid());
         if (exclusion == null) {
             return new ToastTable(stored, table.identity(), versions.attributesOf(stored), Set.of(), membership);
         }
         Projection projection = exclusion.projection();
         return new ToastTable(
-                projection.sent(), table.identity().stream().map(projection::sentIndex).toList(), exclusion.numbers(), projection.dropped(), membership);
+                projection.sent(),
+                table.identity().stream().map(projection::sentIndex).toList(),
+                exclusion.numbers(),
+                projection.dropped(),
+                membership);
     }
 }

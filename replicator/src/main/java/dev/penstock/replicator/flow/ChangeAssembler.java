@@ -13,7 +13,6 @@ import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.MessageRenderer;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.replicator.tasks.SourceTask;
-import dev.penstock.replicator.toast.ToastTable;
 import dev.penstock.replicator.toast.ToastValues;
 import dev.penstock.replicator.toast.UnchangedToastFetcher;
 import dev.penstock.replicator.versions.TableVersions;
@@ -32,7 +31,6 @@ import dev.penstock.storage.model.TransactionContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +47,7 @@ final class ChangeAssembler {
     private final CommitOrder order;
 
     private final RelationCache relations;
-private final CapturedTables captured;
+    private final CapturedTables captured;
     private final PartitionIdentities partitions = new PartitionIdentities();
     private final JsonBytes out;
     private final EventLimit limit;
@@ -80,7 +78,9 @@ private final CapturedTables captured;
     ChangeAssembler(
             String slot,
             CommitOrder order,
-            RelationCache relations, CapturedTables captured, JsonBytes out,
+            RelationCache relations,
+            CapturedTables captured,
+            JsonBytes out,
             ConnectionOutput output,
             List<SourceTask> tasks,
             UnchangedToastFetcher toast,
@@ -89,7 +89,7 @@ private final CapturedTables captured;
         this.slot = slot;
         this.order = order;
         this.relations = relations;
-this.captured = captured;
+        this.captured = captured;
         this.out = out;
         this.limit = output.limit();
         this.batches = output.batches();
@@ -212,9 +212,10 @@ this.captured = captured;
             throws SourceFault, MalformedMessageException {
         try {
             PgOutputMessage.RowChange change = captured.stored(sent);
-TableRenderer table = relations.current(announced, xid);
+            TableRenderer table = relations.current(announced, xid);
             versions.before(table, at, commitMicros, xid, nowNanos);
-            ToastValues values = toastValues(table, sent, nowNanos).orElse(null); waiting = values == null ? sent : null;
+            ToastValues values = toastValues(table, sent, nowNanos).orElse(null);
+            waiting = values == null ? sent : null;
             if (values == null) {
                 return;
             }
@@ -222,8 +223,8 @@ TableRenderer table = relations.current(announced, xid);
             ChangeEvent event = table.render(at, commitMicros, xid, change);
             if (suspectsTypes(out.valuesAsText() > asText, nowNanos) && relations.refresh()) {
                 table = relations.table(change.relation());
-change = captured.stored(sent);
-versions.before(table, at, commitMicros, xid, nowNanos);
+                change = captured.stored(sent);
+                versions.before(table, at, commitMicros, xid, nowNanos);
                 event = table.render(at, commitMicros, xid, change);
             }
             event = values.addTo(event, table, change, limit.maxBytes(), this::storesExactValues);
@@ -246,10 +247,8 @@ versions.before(table, at, commitMicros, xid, nowNanos);
         if (!change.lacksValues()) {
             return Optional.of(ToastValues.NONE);
         }
-        return toast.complete(captured.asSent(table),
-                change,
-                new PgOutputMessage.Begin(commitLsn, commitMicros, xid),
-                nowNanos);
+        return toast.complete(
+                captured.asSent(table), change, new PgOutputMessage.Begin(commitLsn, commitMicros, xid), nowNanos);
     }
 
     private ChangeEvent withOldRow(ChangeEvent event, Relation relation, PgOutputMessage.RowChange change) {

@@ -39,7 +39,7 @@ final class RelationCache {
     private static final KeyFacts NO_KEY = new KeyFacts(List.of(), false);
 
     private final SourceSession session;
-private final CapturedTables captured;
+    private final CapturedTables captured;
     private final NumberForms forms;
     private final JsonBytes out;
     private final EventLimit limit;
@@ -70,7 +70,7 @@ private final CapturedTables captured;
     RelationCache(SourceSession session, CapturedTables captured, NumberForms forms, JsonBytes out, EventLimit limit) {
         this.limit = limit;
         this.session = session;
-this.captured = captured;
+        this.captured = captured;
         this.forms = forms;
         this.out = out;
     }

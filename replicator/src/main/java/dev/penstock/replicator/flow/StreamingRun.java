@@ -102,10 +102,11 @@ final class StreamingRun {
         this.tasks = tasks;
         this.toast = new UnchangedToastFetcher(config.readsWholeRows(), session, feed);
         CapturedTables captured = new CapturedTables(config.capture(), session, output.versions());
-this.changes = new ChangeAssembler(
+        this.changes = new ChangeAssembler(
                 config.slot(),
                 order,
-                new RelationCache(session, captured, config.numbers(), out, output.limit()), captured,
+                new RelationCache(session, captured, config.numbers(), out, output.limit()),
+                captured,
                 out,
                 output,
                 tasks,

@@ -95,7 +95,8 @@ public final class GapAcceptance {
         if (publication.isEmpty()) {
             throw new SourceFault.Retry(
                     "publication_missing",
-                    "publication '" + config.publication() + "' does not exist: create it with the SQL that penstock sources check --table prints, then accept the gap again");
+                    "publication '" + config.publication()
+                            + "' does not exist: create it with the SQL that penstock sources check --table prints, then accept the gap again");
         }
         return publication;
     }

@@ -1,6 +1,5 @@
 package dev.penstock.replicator.setup;
 
-import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.feed.BackfillTarget;
@@ -13,9 +12,9 @@ import dev.penstock.replicator.postgres.inspection.CatalogTableFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.inspection.TableListFinder;
 import dev.penstock.replicator.postgres.publication.ColumnList;
+import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.postgres.publication.FullIdentity;
 import dev.penstock.replicator.postgres.publication.IdentityChange;
-import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.rows.BackfillTargets;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
@@ -134,6 +133,4 @@ public final class CatalogTables {
             throw new NotAccepted(fault.failure());
         }
     }
-
-    
 }

@@ -1,18 +1,19 @@
 package dev.penstock.replicator.setup;
 
-import dev.penstock.replicator.postgres.inspection.TableListFinder;
-import dev.penstock.replicator.flow.Replicator;
-import dev.penstock.replicator.flow.NotAccepted;
-import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.feed.CaptureFilter;
-import dev.penstock.replicator.feed.TableShape;
-import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.SourceConfig;
-import java.util.stream.Collectors;
-import java.util.function.BiPredicate;
-import java.util.TreeSet;
-import java.util.SortedSet;
+import dev.penstock.replicator.feed.CaptureFilter;
+import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.flow.Replicator;
+import dev.penstock.replicator.postgres.inspection.TableListFinder;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
 /** The tables of its publication that a source stores. Stateless; each method blocks. */
 public final class StoredTables {
 
@@ -29,12 +30,17 @@ public final class StoredTables {
         if (filter.tables().isEmpty()) {
             return Optional.empty();
         }
-        return names(source, (view, table) -> table.membership().isUnnamed() && table.storesRows() && filter.takes(filter.namesOf(table)))
+        return names(
+                        source,
+                        (view, table) -> table.membership().isUnnamed()
+                                && table.storesRows()
+                                && filter.takes(filter.namesOf(table)))
                 .stream()
                 .findFirst()
-                .map(partition -> "publication '" + source.publication() + "' sends the changes of the partition " + partition
-                        + " under the name of its root, so a source cannot store it without the other partitions. Name the root, or give the"
-                        + " source a publication of its own");
+                .map(partition ->
+                        "publication '" + source.publication() + "' sends the changes of the partition " + partition
+                                + " under the name of its root, so a source cannot store it without the other partitions. Name the root, or give the"
+                                + " source a publication of its own");
     }
 
     private static SortedSet<String> names(SourceConfig source, BiPredicate<CatalogView, TableShape> test) {

@@ -1,20 +1,21 @@
 package dev.penstock.replicator.versions;
 
-import dev.penstock.replicator.pgoutput.Projection;
-import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.replicator.pgoutput.Projection;
 import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableVersion;
-import dev.penstock.storage.model.ExcludedColumn;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.BitSet;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.List;
+
 /**
  * Finds the columns of an announced table that a source must not store. The stream has only their names at the time of the change, so a
  * column stays only if it cannot be an excluded one under another name. Pure.
@@ -23,10 +24,13 @@ import java.util.List;
  * @param last the newest version of the table, which has only columns that were stored
  * @param xid the transaction in which the stream has the relation
  */
-record ExcludedAttributes(List<ExcludedColumn> excluded, Optional<TableVersion> last, Relation relation, int xid, CatalogView catalog) {
+record ExcludedAttributes(
+        List<ExcludedColumn> excluded, Optional<TableVersion> last, Relation relation, int xid, CatalogView catalog) {
 
     TableVersions.Exclusion find() {
-        TableShape shape = catalog.table(relation.oid()).filter(_ -> catalog.snapshot().sees(xid)).orElse(null);
+        TableShape shape = catalog.table(relation.oid())
+                .filter(_ -> catalog.snapshot().sees(xid))
+                .orElse(null);
         List<List<Integer>> numbers = shape == null
                 ? Collections.nCopies(relation.columns().size(), List.of())
                 : new AttributeMatch(last, relation, xid, shape, catalog.snapshot()).numbers();
@@ -36,7 +40,8 @@ record ExcludedAttributes(List<ExcludedColumn> excluded, Optional<TableVersion> 
             List<Integer> possible = numbers.get(i);
             Relation.Column column = relation.columns().get(i);
             boolean isCertain = isExcludedName(column.name()) || (!possible.isEmpty() && unsafe.containsAll(possible));
-            boolean isPossible = possible.isEmpty() ? mayBeExcluded(i, unsafe) : !Collections.disjoint(possible, unsafe);
+            boolean isPossible =
+                    possible.isEmpty() ? mayBeExcluded(i, unsafe) : !Collections.disjoint(possible, unsafe);
             // A column of the key cannot be excluded, so a doubt does not count against it.
             dropped.set(i, isCertain || (isPossible && !relation.isKey(column)));
         }
@@ -48,7 +53,10 @@ record ExcludedAttributes(List<ExcludedColumn> excluded, Optional<TableVersion> 
     }
 
     private Set<Integer> ownNumbers() {
-        return excluded.stream().filter(one -> one.oid() == relation.oid()).map(ExcludedColumn::number).collect(Collectors.toSet());
+        return excluded.stream()
+                .filter(one -> one.oid() == relation.oid())
+                .map(ExcludedColumn::number)
+                .collect(Collectors.toSet());
     }
 
     /** A partition has numbers of its own, and a dropped attribute has no name. So any that was never stored may have been the excluded one. */
@@ -57,7 +65,8 @@ record ExcludedAttributes(List<ExcludedColumn> excluded, Optional<TableVersion> 
         Set<Integer> stored = storedNumbers();
         boolean isInherited = excluded.stream().anyMatch(one -> one.oid() != relation.oid());
         for (TableShape.Attribute one : shape.attributes()) {
-            if (one.presence() == TableShape.Presence.EXCLUDED || (isInherited && one.isDropped() && !stored.contains(one.number()))) {
+            if (one.presence() == TableShape.Presence.EXCLUDED
+                    || (isInherited && one.isDropped() && !stored.contains(one.number()))) {
                 unsafe.add(one.number());
             }
         }
@@ -65,7 +74,10 @@ record ExcludedAttributes(List<ExcludedColumn> excluded, Optional<TableVersion> 
     }
 
     private Set<Integer> storedNumbers() {
-        return last.stream().flatMap(version -> version.origin().attributes().stream()).flatMap(List::stream).collect(Collectors.toSet());
+        return last.stream()
+                .flatMap(version -> version.origin().attributes().stream())
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -75,13 +87,18 @@ record ExcludedAttributes(List<ExcludedColumn> excluded, Optional<TableVersion> 
     private boolean mayBeExcluded(int index, Set<Integer> unsafe) {
         String name = relation.columns().get(index).name();
         if (last.isEmpty()) {
-            return unsafe.contains(index + 1) && relation.columns().stream().noneMatch(one -> isExcludedName(one.name()));
+            return unsafe.contains(index + 1)
+                    && relation.columns().stream().noneMatch(one -> isExcludedName(one.name()));
         }
-        List<String> known = last.get().columns().stream().map(TableColumn::name).toList();
+        List<String> known =
+                last.get().columns().stream().map(TableColumn::name).toList();
         if (!known.contains(name)) {
             return true;
         }
-        List<Integer> all = Stream.concat(storedNumbers().stream(), unsafe.stream()).distinct().sorted().toList();
+        List<Integer> all = Stream.concat(storedNumbers().stream(), unsafe.stream())
+                .distinct()
+                .sorted()
+                .toList();
         return all.size() <= relation.columns().size() && index < all.size() && unsafe.contains(all.get(index));
     }
 }

@@ -1,7 +1,5 @@
 package dev.penstock.replicator.versions;
 
-import dev.penstock.replicator.pgoutput.Projection;
-import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.SourceFault;
@@ -9,9 +7,11 @@ import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.VersionLog;
+import dev.penstock.replicator.pgoutput.Projection;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableName;

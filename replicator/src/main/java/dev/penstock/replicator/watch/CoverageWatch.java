@@ -1,12 +1,11 @@
 package dev.penstock.replicator.watch;
 
-import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableFilter;
 import java.util.List;
@@ -141,12 +140,14 @@ public final class CoverageWatch {
         Set<String> left = Set.copyOf(log.publishedTables());
         known.removeIf(table -> reported.contains(table) && !left.contains(table));
         known.addAll(found.tables());
-        // What the publication had at first was left out on purpose. Whoever has added a table to it since probably expects its changes.
+        // What the publication had at first was left out on purpose. Whoever has added a table to it since probably
+        // expects its changes.
         List<String> unnamed = found.publication().capture().unnamedTables();
         if (reported.isEmpty()) {
             known.addAll(unnamed);
         }
-        Coverage now = found.withUncovered(unnamed.stream().filter(table -> !known.contains(table)).toList());
+        Coverage now = found.withUncovered(
+                unnamed.stream().filter(table -> !known.contains(table)).toList());
         if (!known.equals(left) && known.size() <= SourceState.MAX_TABLES) {
             // The reply does not matter: the next check reads the log's state.
             Outcomes.wake(log.recordTables(List.copyOf(known)), wake);
@@ -154,7 +155,9 @@ public final class CoverageWatch {
         for (String table : now.uncovered()) {
             if (!coverage.uncovered().contains(table)) {
                 LOG.warn(
-                        "source {}: table {} exists, but its changes are not captured. If that is not intended, run penstock sources add-table", config.name(), table);
+                        "source {}: table {} exists, but its changes are not captured. If that is not intended, run penstock sources add-table",
+                        config.name(),
+                        table);
             }
         }
         String before = leftOut;
@@ -184,11 +187,15 @@ public final class CoverageWatch {
     }
 
     private String leftOut(PublicationFacts publication) {
-List<String> operations = publication.leftOut();
+        List<String> operations = publication.leftOut();
         return operations.isEmpty()
                 ? ""
                 : "publication '" + config.publication() + "' leaves out " + String.join(", ", operations)
-                        + ": consumers never receive these. " + (publication.publishAll().isEmpty() ? publication.obstacleToAllActions() : "If that is not intended: " + publication.publishAll().getFirst());
+                        + ": consumers never receive these. "
+                        + (publication.publishAll().isEmpty()
+                                ? publication.obstacleToAllActions()
+                                : "If that is not intended: "
+                                        + publication.publishAll().getFirst());
     }
 
     /** What operators should know although changes arrive; else empty. */

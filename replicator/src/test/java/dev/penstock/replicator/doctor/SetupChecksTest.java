@@ -92,7 +92,7 @@ class SetupChecksTest {
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.sentence())
                         .startsWith("publication 'penstock' does not exist, and ")
-                        .contains("own UPDATEs and DELETEs of public.orders: CREATE PUBLICATION"));
+                        .endsWith("own UPDATEs and DELETEs of public.orders"));
 
         made.tables.clear();
         assertThat(codes(false)).containsExactly("table_missing");

@@ -1,10 +1,10 @@
 package dev.penstock.replicator.flow;
 
-import dev.penstock.replicator.feed.CaptureFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.BatchAssembler;
@@ -152,11 +152,13 @@ class MutatedStreamTest {
         EventLimit limit = new EventLimit(1 << 20, Optional.empty(), log);
         ConnectionOutput output = new ConnectionOutput(pending, batches, versions, limit);
         CapturedTables captured = new CapturedTables(() -> CaptureFilter.ALL, new CapturedSession(), versions);
-RelationCache relations = new RelationCache(new CapturedSession(), captured, NumberForms.USUAL, out, limit);
+        RelationCache relations = new RelationCache(new CapturedSession(), captured, NumberForms.USUAL, out, limit);
         return new ChangeAssembler(
                 "penstock",
                 new CommitOrder(SourceState.intended("main", 1, "shop", "penstock", "penstock"), Optional.empty()),
-                relations, captured, out,
+                relations,
+                captured,
+                out,
                 output,
                 List.of(),
                 new UnchangedToastFetcher(false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0]))),

@@ -1,7 +1,8 @@
 package dev.penstock.storage.model;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+
 /**
  * What the catalog of Postgres says about a source beside its publication. It is not stored.
  *

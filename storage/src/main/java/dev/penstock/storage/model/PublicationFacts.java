@@ -30,7 +30,8 @@ public record PublicationFacts(
         Map<String, List<String>> laterColumns,
         List<Unlogged> unlogged,
         DatabaseLocale locale,
-        ReplicaIdentities identities, CaptureFacts capture) {
+        ReplicaIdentities identities,
+        CaptureFacts capture) {
     public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
 
     public PublicationFacts {
@@ -48,12 +49,33 @@ public record PublicationFacts(
             List<String> leftOut,
             Map<String, Table> tables,
             Map<String, Unpublished> unpublished) {
-        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of(), List.of(), DatabaseLocale.PLAIN, ReplicaIdentities.UNKNOWN, CaptureFacts.NONE);
+        this(
+                name,
+                allTables,
+                leftOut,
+                tables,
+                unpublished,
+                List.of(),
+                Map.of(),
+                List.of(),
+                DatabaseLocale.PLAIN,
+                ReplicaIdentities.UNKNOWN,
+                CaptureFacts.NONE);
     }
 
     public PublicationFacts withUnlogged(List<Unlogged> found) {
         return new PublicationFacts(
-                name, allTables, leftOut, tables, unpublished, listed, laterColumns, found, locale, identities, capture);
+                name,
+                allTables,
+                leftOut,
+                tables,
+                unpublished,
+                listed,
+                laterColumns,
+                found,
+                locale,
+                identities,
+                capture);
     }
 
     public PublicationFacts withIdentities(ReplicaIdentities found) {

@@ -1,6 +1,5 @@
 package dev.penstock.broker.cli.dev;
 
-import java.util.HashMap;
 import dev.penstock.broker.cli.dev.DevDatabase.Table;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.SourceInfo;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ public final class Capture {
             sources.resume(choices.stream());
         }
         excludeColumns(declared);
-awaitStreaming();
+        awaitStreaming();
         thread = new Thread(this::follow, "penstock-capture");
         thread.setDaemon(true);
         thread.start();
@@ -116,7 +116,7 @@ awaitStreaming();
         try {
             select(declared);
             configure(declared);
-excludeColumns(declared);
+            excludeColumns(declared);
         } catch (SQLException | PenstockException e) {
             database.disconnect();
             throw new DevException(String.valueOf(e.getMessage()));
@@ -138,8 +138,7 @@ excludeColumns(declared);
     /** As in production, the rows that a table has when it is selected are not sent. */
     private void select(Declared declared) throws SQLException, InterruptedException, DevException {
         List<String> patterns = choices.tables().isEmpty() ? declared.tables() : choices.tables();
-        database.select(new PublicationSql.Selection(
-                patterns, declared.publication()));
+        database.select(new PublicationSql.Selection(patterns, declared.publication()));
         database.createTrigger();
         publishAll();
         List<String> lines = new ArrayList<>();
@@ -153,7 +152,7 @@ excludeColumns(declared);
                 lines.add("note: " + problem + " yet");
             }
         }
-        
+
         notes.show(lines);
     }
 
@@ -200,7 +199,9 @@ excludeColumns(declared);
 
     private void excludeExisting() throws SQLException {
         for (Map.Entry<String, Set<String>> table : toExclude.entrySet()) {
-            List<String> existing = database.columns(table.getKey()).stream().filter(table.getValue()::contains).toList();
+            List<String> existing = database.columns(table.getKey()).stream()
+                    .filter(table.getValue()::contains)
+                    .toList();
             if (!existing.isEmpty()) {
                 sources.databases().excludeColumns(choices.stream(), table.getKey(), existing, null, false);
                 existing.forEach(table.getValue()::remove);
@@ -266,8 +267,8 @@ excludeColumns(declared);
     private SourceInfo step() throws SQLException {
         isReset |= database.createPublication();
         database.createTrigger();
-excludeExisting();
-List<Table> tables = look();
+        excludeExisting();
+        List<Table> tables = look();
         if (tables.stream().anyMatch(Table::needsChange)) {
             change(tables);
             tables = look();

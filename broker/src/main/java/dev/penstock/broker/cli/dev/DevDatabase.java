@@ -39,7 +39,7 @@ public final class DevDatabase {
             boolean partitioned,
             boolean published,
             Optional<String> problem,
-            
+
             boolean needsChange) {
         String name() {
             return schema + "." + table;
@@ -116,7 +116,6 @@ public final class DevDatabase {
                         rows.getBoolean("partitioned"),
                         rows.getBoolean("published"),
                         Optional.ofNullable(rows.getString("problem")),
-                        
                         rows.getBoolean("wrong")));
             }
         }
@@ -148,7 +147,8 @@ public final class DevDatabase {
             execute("begin; set local lock_timeout = '100ms'; lock table " + table.rows() + " in share mode");
             if (table.published()) {
                 execute("alter publication " + name + " drop table only " + table.quoted());
-            } else { execute("alter publication " + name + " add table only " + table.quoted());
+            } else {
+                execute("alter publication " + name + " add table only " + table.quoted());
             }
             boolean hadRows = !table.published() && hasRows(table);
             execute("commit");

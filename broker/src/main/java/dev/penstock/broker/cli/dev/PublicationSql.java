@@ -2,7 +2,6 @@ package dev.penstock.broker.cli.dev;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -66,14 +65,12 @@ record PublicationSql(String name, Selection selection) {
                         matches(selection.patterns(), "select inhparent from pg_inherits where inhrelid = c.oid"));
     }
 
-
     /** Returns a row if partitions have yet to get the name of their root, as they have in production's publication. */
     String lacksRootNames() {
         return """
                 select 1 from pg_publication where pubname = '%s' and not pubviaroot
                   and exists (select from pg_publication where pubname = %s and pubviaroot)
-                """.formatted(
-                name, literal(selection.original()));
+                """.formatted(name, literal(selection.original()));
     }
 
     String useRootNames() {

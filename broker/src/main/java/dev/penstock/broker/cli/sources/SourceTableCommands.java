@@ -196,8 +196,7 @@ final class SourceTableCommands {
 
     @Command(
             name = "exclude-column",
-            description =
-                    "Excludes columns from a source, so that it stores none of their values.",
+            description = "Excludes columns from a source, so that it stores none of their values.",
             footer = {"", "Example: penstock sources exclude-column --table public.users --column password_hash"})
     static final class ExcludeColumn extends ClientCommand.OfDefaultSource implements Runnable {
         @Option(
@@ -229,7 +228,9 @@ final class SourceTableCommands {
             if (session.isJson()) {
                 session.out().println(JsonNodeFactory.instance.pojoNode(result));
             } else {
-                session.out().println((dryRun ? "would exclude " : "excluded ") + DoctorOutput.shown(String.join(", ", columns) + " of " + table));
+                session.out()
+                        .println((dryRun ? "would exclude " : "excluded ")
+                                + DoctorOutput.shown(String.join(", ", columns) + " of " + table));
                 session.err().println(result.cost());
             }
         }
@@ -270,7 +271,9 @@ final class SourceTableCommands {
                 session.out().println(JsonNodeFactory.instance.pojoNode(result));
             } else {
                 result.statements().forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
-                session.out().println((dryRun ? "would include " : "included ") + DoctorOutput.shown(String.join(", ", columns) + " of " + table));
+                session.out()
+                        .println((dryRun ? "would include " : "included ")
+                                + DoctorOutput.shown(String.join(", ", columns) + " of " + table));
                 session.err().println(result.cost());
             }
         }

@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.destinations;
 
-import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.events.EventRenderer;
+import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.BatchCache;
@@ -176,7 +176,9 @@ final class CompletingSink implements Sink {
                 return event;
             }
             Optional<Map<String, JsonSlice>> values =
-                    isReplaced(stored) || hasLeftTheCopy(event.version().orElseThrow()) ? Optional.empty() : read(stored);
+                    isReplaced(stored) || hasLeftTheCopy(event.version().orElseThrow())
+                            ? Optional.empty()
+                            : read(stored);
             Optional<String> failure = isUndecided
                     ? values.flatMap(large -> removals.orElseThrow().failure(stored, large))
                     : Optional.empty();

@@ -259,7 +259,9 @@ public final class StoredSinks implements SinkCatalog {
         return new Writing(
                 type.writesWholeTransactions(),
                 type.keepsEveryEvent(sink.fields().settings()),
-                type.copyTraits(sink.fields().settings()).isPresent(), type.readsLargeValues(), DestinationId.of(type, sink.fields().settings()).place());
+                type.copyTraits(sink.fields().settings()).isPresent(),
+                type.readsLargeValues(),
+                DestinationId.of(type, sink.fields().settings()).place());
     }
 
     @Override

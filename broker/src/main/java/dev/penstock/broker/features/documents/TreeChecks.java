@@ -165,7 +165,9 @@ final class TreeChecks {
                         table.rejections().stream()
                                 .flatMap(one -> one.cure().stream())
                                 .distinct(),
-                        Stream.of(publication.alter() + " ADD TABLE " + table.name().sql()).filter(_ -> !table.sourceNamesTables()))
+                        Stream.of(publication.alter() + " ADD TABLE "
+                                        + table.name().sql())
+                                .filter(_ -> !table.sourceNamesTables()))
                 .filter(_ -> incurable.isEmpty())
                 .toList();
         String subject = missing.size() < table.leaves().size()
@@ -175,7 +177,14 @@ final class TreeChecks {
                 Check.PUBLICATION,
                 Status.FAIL,
                 subject + name + " is not published, so the " + root.noun() + " would miss its changes"
-                        + further(incurable.map(RejectedWrites::obstacle).orElse(table.sourceNamesTables() ? "`penstock sources add-table SOURCE " + Words.tableArgument(table.name().exactText()) + "` adds it" : "")),
+                        + further(incurable
+                                .map(RejectedWrites::obstacle)
+                                .orElse(
+                                        table.sourceNamesTables()
+                                                ? "`penstock sources add-table SOURCE "
+                                                        + Words.tableArgument(
+                                                                table.name().exactText()) + "` adds it"
+                                                : "")),
                 sql));
     }
 

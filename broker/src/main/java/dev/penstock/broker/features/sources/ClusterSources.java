@@ -1,7 +1,5 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.storage.model.TableName;
-import dev.penstock.storage.model.TableTrait;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
@@ -20,6 +18,8 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.Takeover;
 import java.util.ArrayList;
 import java.util.List;
@@ -224,7 +224,11 @@ public final class ClusterSources implements FeatureSupport {
     /** Returns the change of its definition that goes with storing this source. */
     DefinitionChange changeFor(AddedSource wanted) {
         String name = wanted.name();
-        return DefinitionChange.ofTables(definition(name), added(name).map(stored -> stored.setup().tables()), wanted.setup().tables(), topmostTables(name));
+        return DefinitionChange.ofTables(
+                definition(name),
+                added(name).map(stored -> stored.setup().tables()),
+                wanted.setup().tables(),
+                topmostTables(name));
     }
 
     /** Returns the tables that a source has stored. The root of partitions stands for them, because it also means later ones. */
@@ -233,7 +237,9 @@ public final class ClusterSources implements FeatureSupport {
             return view.source(source).stream()
                     .flatMap(known -> StoredPublication.newest(view.tables(known.streamId())).stream())
                     .filter(table -> table.isPublished() && !table.isDerived())
-                    .map(table -> table.has(TableTrait.WHOLE_ROOT) ? table.ancestors().getLast().name() : table.name())
+                    .map(table -> table.has(TableTrait.WHOLE_ROOT)
+                            ? table.ancestors().getLast().name()
+                            : table.name())
                     .map(TableName::text)
                     .distinct()
                     .toList();

@@ -1,8 +1,5 @@
 package dev.penstock.broker.features.sources;
 
-import java.util.Set;
-import dev.penstock.replicator.setup.StoredTables;
-import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.feed.BackfillTarget;
@@ -10,15 +7,17 @@ import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.publication.ColumnList;
+import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.postgres.publication.IdentityChange;
-import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.replicator.setup.StoredTables;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks and changes the databases of sources. Blocks. */
 public interface Databases {
@@ -71,6 +70,4 @@ public interface Databases {
 
     /** See {@link ColumnList#listing}. Throws as {@link #tables} does. */
     Optional<ColumnList.Listing> listing(SourceConfig source);
-
-    
 }

@@ -1,18 +1,17 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.replicator.flow.NotAccepted;
-import dev.penstock.replicator.setup.StoredTables;
-import dev.penstock.storage.model.StreamTables;
-import dev.penstock.storage.model.SourceDefinition;
-import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.base.httpclient.AddressRule;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
-
+import dev.penstock.replicator.feed.CaptureFilter;
+import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.replicator.setup.StoredTables;
 import dev.penstock.storage.model.PublicationFacts.Unlogged;
+import dev.penstock.storage.model.SourceDefinition;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.net.InetAddress;

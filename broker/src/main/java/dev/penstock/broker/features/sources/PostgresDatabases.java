@@ -1,8 +1,5 @@
 package dev.penstock.broker.features.sources;
 
-import java.util.Set;
-import dev.penstock.replicator.setup.StoredTables;
-import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.feed.BackfillTarget;
@@ -10,20 +7,21 @@ import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.publication.ColumnList;
+import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.postgres.publication.IdentityChange;
-import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.setup.CatalogTables;
 import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.FixResult;
-
 import dev.penstock.replicator.setup.PublishedColumns;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.replicator.setup.SourceRemoval;
+import dev.penstock.replicator.setup.StoredTables;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks and changes the databases of sources. Stateless. */
 public final class PostgresDatabases implements Databases {
@@ -84,7 +82,8 @@ public final class PostgresDatabases implements Databases {
     }
 
     @Override
-    public ExcludedColumns.Plan withoutColumns(SourceConfig source, Map<TableName, List<String>> columns) { return CatalogTables.withoutColumns(source, columns);
+    public ExcludedColumns.Plan withoutColumns(SourceConfig source, Map<TableName, List<String>> columns) {
+        return CatalogTables.withoutColumns(source, columns);
     }
 
     @Override
@@ -106,6 +105,4 @@ public final class PostgresDatabases implements Databases {
     public Optional<ColumnList.Listing> listing(SourceConfig source) {
         return CatalogTables.listing(source);
     }
-
-    
 }

@@ -1,13 +1,11 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.replicator.flow.NotAccepted;
-import java.util.function.Supplier;
-import java.util.Set;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Check;
 import dev.penstock.replicator.doctor.Finding;
+import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.model.AddedSource;
@@ -15,6 +13,8 @@ import dev.penstock.storage.model.SourceSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -120,10 +120,13 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
     /** Returns the published tables that a source stores, and would not store after this change. */
     List<String> tablesGivenUp(AddedSource wanted) {
         return sources.added(wanted.name())
-                .filter(stored -> !wanted.setup().tables().containsAll(stored.setup().tables()))
+                .filter(stored ->
+                        !wanted.setup().tables().containsAll(stored.setup().tables()))
                 .map(stored -> asked(() -> {
                     Set<String> kept = databases.storedTables(sources.configOf(wanted));
-                    return databases.storedTables(sources.configOf(stored)).stream().filter(table -> !kept.contains(table)).toList();
+                    return databases.storedTables(sources.configOf(stored)).stream()
+                            .filter(table -> !kept.contains(table))
+                            .toList();
                 }))
                 .orElse(List.of());
     }

@@ -12,17 +12,14 @@ import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.publication.ColumnList;
-import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -136,7 +133,8 @@ public final class SourceDoctor {
     /** Returns the statements that add the tables to the source's publication. Blocks. */
     List<String> publishing(SourceConfig source, List<String> tables) {
         SourceSetups.checkTables(tables);
-        return publishing(databases.examine(source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false));
+        return publishing(databases.examine(
+                source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false));
     }
 
     private List<String> run(SourceConfig source, List<String> statements, Optional<Account> as, boolean rollsBack) {
@@ -147,7 +145,13 @@ public final class SourceDoctor {
     /** Runs the statements that give a table of the publication another list of columns. */
     CompletableFuture<List<String>> listColumns(String source, List<String> statements, Optional<Account> as) {
         return threads.run(() -> {
-            applyTogether(sources.named(source).config(), statements, as, false, "the owner of the table and of the publication", "include-column");
+            applyTogether(
+                    sources.named(source).config(),
+                    statements,
+                    as,
+                    false,
+                    "the owner of the table and of the publication",
+                    "include-column");
             return statements;
         });
     }
@@ -157,8 +161,6 @@ public final class SourceDoctor {
                 ErrorCode.SOURCE_UNAVAILABLE,
                 () -> databases.backfillTargets(sources.named(source).config(), tables)));
     }
-
-    
 
     /** Reads what the source stores, also while it is paused. */
     public CompletableFuture<Optional<ColumnList.Listing>> listing(String source) {
@@ -174,8 +176,6 @@ public final class SourceDoctor {
             throw new Refused(onFailure, failure.failure());
         }
     }
-
-    
 
     /** @param command of {@code penstock sources}, with which the owner can run the statements */
     private void applyTogether(

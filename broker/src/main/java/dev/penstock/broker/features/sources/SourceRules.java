@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.base.alerts.AlertCode;
 import dev.penstock.base.alerts.ClusterView;
 import dev.penstock.base.alerts.Finding;
@@ -10,6 +9,7 @@ import dev.penstock.base.alerts.Words;
 import dev.penstock.base.status.SourceMeasures;
 import dev.penstock.base.status.SourceProgress;
 import dev.penstock.base.status.SourceReport;
+import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.LargeValues;
@@ -127,7 +127,8 @@ public final class SourceRules {
                     + name + " --yes`.";
         }
         if (progress.code().equals(SourceFault.KEY_EXCLUDED)) {
-            return "Run `penstock sources include-column " + name + " --table SCHEMA.TABLE --column NAME`. The source then continues without a gap.";
+            return "Run `penstock sources include-column " + name
+                    + " --table SCHEMA.TABLE --column NAME`. The source then continues without a gap.";
         }
         if (progress.detail().code() == Failure.Code.VALUES_NOT_OMITTED) {
             return "Run `penstock sources update " + name

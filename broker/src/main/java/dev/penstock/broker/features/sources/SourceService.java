@@ -1,10 +1,8 @@
 package dev.penstock.broker.features.sources;
 
-import java.util.stream.Stream;
-import dev.penstock.storage.model.TablePattern;
-import dev.penstock.base.alerts.Words;
 import static dev.penstock.broker.features.sources.SourceAdmission.conflict;
 
+import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.secrets.MasterKey;
@@ -25,6 +23,7 @@ import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Adds, pauses and removes sources while the cluster runs. Thread-safe; works on a ready leader only, as all commands
@@ -149,10 +149,15 @@ public final class SourceService implements AutoCloseable {
     /** Only a resource file takes tables from a source, because its plan shows that. Others may mean to add the tables that they name. */
     private NewSource keepingTables(NewSource given) {
         NewSource whole = setups.completed(given);
-        List<String> givenUp = given.tables().isEmpty() || sources.added(given.name()).isEmpty() ? List.of() : admission.tablesGivenUp(setups.of(whole));
+        List<String> givenUp =
+                given.tables().isEmpty() || sources.added(given.name()).isEmpty()
+                        ? List.of()
+                        : admission.tablesGivenUp(setups.of(whole));
         if (!givenUp.isEmpty()) {
-            throw conflict("the source also stores " + Words.names(givenUp) + ", which these tables leave out. To add a table, run"
-                    + " `penstock sources add-table`. To stop storing one, take it out of the source's tables in a resource file");
+            throw conflict(
+                    "the source also stores " + Words.names(givenUp)
+                            + ", which these tables leave out. To add a table, run"
+                            + " `penstock sources add-table`. To stop storing one, take it out of the source's tables in a resource file");
         }
         return whole;
     }
@@ -185,12 +190,15 @@ public final class SourceService implements AutoCloseable {
      * Names and publishes tables, and completes with the statements that this took. The names stay if the role may not run them, so that it is
      * enough for the owner to do that. An added source remembers patterns, to report later tables.
      */
-    public CompletableFuture<List<String>> addTables(String name, List<String> tables, Optional<SourceDoctor.Account> as) {
+    public CompletableFuture<List<String>> addTables(
+            String name, List<String> tables, Optional<SourceDoctor.Account> as) {
         return threads.run(() -> doctor.publishing(sources.named(name).config(), tables))
-                .thenCompose(statements -> nameTables(name, tables)
-                        .thenCompose(named -> doctor.publish(name, statements, as)))
+                .thenCompose(statements ->
+                        nameTables(name, tables).thenCompose(named -> doctor.publish(name, statements, as)))
                 .thenCompose(applied -> threads.run(() -> setups.withPatterns(name, tables))
-                        .thenCompose(change -> change.map(wanted -> store(wanted).thenCompose(this::followed)).orElseGet(() -> CompletableFuture.completedFuture(null)))
+                        .thenCompose(
+                                change -> change.map(wanted -> store(wanted).thenCompose(this::followed))
+                                        .orElseGet(() -> CompletableFuture.completedFuture(null)))
                         .thenApply(stored -> applied));
     }
 
@@ -199,7 +207,10 @@ public final class SourceService implements AutoCloseable {
         return threads.run(() -> {
                     SourceConfig source = sources.named(name).config();
                     List<String> named = source.capture().get().tables();
-                    List<String> added = tables.stream().map(TablePattern::normalized).filter(table -> !named.isEmpty() && !named.contains(table)).toList();
+                    List<String> added = tables.stream()
+                            .map(TablePattern::normalized)
+                            .filter(table -> !named.isEmpty() && !named.contains(table))
+                            .toList();
                     DefinitionChange change = DefinitionChange.adding(SourceDefinition.ofTables(added));
                     if (!added.isEmpty()) {
                         admission.requireTables(sources.capturing(source, change));
@@ -212,7 +223,9 @@ public final class SourceService implements AutoCloseable {
     /** Changes nothing, and so needs no feature level, if the definition is as wanted. */
     CompletableFuture<?> define(String name, DefinitionChange change) {
         SourceDefinition stored = sources.definition(name);
-        return change.applyTo(stored).equals(stored) ? CompletableFuture.completedFuture(stored) : define(name, change.removed(), change.added());
+        return change.applyTo(stored).equals(stored)
+                ? CompletableFuture.completedFuture(stored)
+                : define(name, change.removed(), change.added());
     }
 
     /** The definition comes first, so that the source never reads with its new tables and its old definition. */
@@ -220,7 +233,11 @@ public final class SourceService implements AutoCloseable {
         return define(wanted.name(), sources.changeFor(wanted))
                 .thenCompose(defined -> commands.execute(
                         SourceSetups.command(wanted),
-                        (index, reply) -> new Added(index, CommandExecutor.expect(Reply.SourcesChanged.class, reply).existed(), List.of())));
+                        (index, reply) -> new Added(
+                                index,
+                                CommandExecutor.expect(Reply.SourcesChanged.class, reply)
+                                        .existed(),
+                                List.of())));
     }
 
     /** Changes the stored definition of a source. Completes with the command's Raft index when the source is read with the new one. */
@@ -241,7 +258,8 @@ public final class SourceService implements AutoCloseable {
             List<String> warnings = new ArrayList<>(admitted.published().warnings());
             List<String> givenUp = admission.tablesGivenUp(wanted);
             if (!givenUp.isEmpty()) {
-                warnings.add("the source stops storing the changes of " + Words.names(givenUp) + ", and cannot read them again later");
+                warnings.add("the source stops storing the changes of " + Words.names(givenUp)
+                        + ", and cannot read them again later");
             }
             publish(wanted, admitted, toPublish, true)
                     .forEach(sql -> warnings.add(
@@ -281,7 +299,8 @@ public final class SourceService implements AutoCloseable {
     /** The intent makes an adopted slot the source's own, for every later leader too. */
     private CompletableFuture<Added> put(AddedSource wanted, Admitted checked) {
         SourceSetup setup = wanted.setup();
-        CompletableFuture<Added> stored = store(wanted).thenApply(added -> new Added(added.logIndex(), added.existed(), checked.warnings()));
+        CompletableFuture<Added> stored =
+                store(wanted).thenApply(added -> new Added(added.logIndex(), added.existed(), checked.warnings()));
         if (checked.adoption().isEmpty()) {
             return stored;
         }
@@ -429,11 +448,15 @@ public final class SourceService implements AutoCloseable {
     public CompletableFuture<Forgotten> forget(String name, TableName table, boolean isUnnamed) {
         return threads.run(() -> sources.tables(name).orElseThrow(() -> ClusterSources.unknown(name)))
                 .thenCompose(known -> {
-                    List<String> others = Stream.concat(known.tables().stream().filter(one -> !one.equals(table.text())), Stream.of(table.text()).filter(_ -> isUnnamed)).toList();
+                    List<String> others = Stream.concat(
+                                    known.tables().stream().filter(one -> !one.equals(table.text())),
+                                    Stream.of(table.text()).filter(_ -> isUnnamed))
+                            .toList();
                     return commands.execute(new Command.SourceTables(known.streamId(), others), (index, reply) -> {
                         CommandExecutor.expect(Reply.Done.class, reply);
                         return new Forgotten(
-                                index, isUnnamed || others.size() < known.tables().size());
+                                index,
+                                isUnnamed || others.size() < known.tables().size());
                     });
                 });
     }

@@ -101,7 +101,7 @@ public final class SourceSetups {
     }
 
     /** Returns a stored source with the patterns among these tables, if it lacks any. */
- Optional<AddedSource> withPatterns(String name, List<String> tables) {
+    Optional<AddedSource> withPatterns(String name, List<String> tables) {
         List<String> patterns = new TableFilter(tables)
                 .patterns().stream().map(TablePattern::text).toList();
         return sources.added(name)

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.penstock.testkit.TestPostgres;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DevDatabaseIT {

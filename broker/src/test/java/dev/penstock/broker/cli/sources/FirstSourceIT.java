@@ -141,14 +141,7 @@ class FirstSourceIT {
                 "create table split(id int primary key, pw text) partition by list (id)",
                 "create table piece partition of split default",
                 "alter publication pub add table users where (id > 0), whole, base, split");
-        Map.of(
-                        "users id",
-                        "replica identity",
-                        "users pww",
-                        "no column pww",
-                        
-                        "gone n",
-                        "no such table")
+        Map.of("users id", "replica identity", "users pww", "no column pww", "gone n", "no such table")
                 .forEach((asked, cause) -> assertThat(
                                 said(("sources exclude-column --table public." + asked.replace(" ", " --column "))
                                         .split(" ", -1)))

@@ -97,7 +97,6 @@ class SourceDefaultsIT {
                 create table salaries(id int primary key); create publication wide for table days, salaries""");
         Sources sources = cluster.client().sources();
         List<String> fewer = List.of("public.days");
-        
 
         run("sources add wide " + url + " --publication wide --table public.days,public.salaries");
         assertThatThrownBy(() -> sources.update("wide", Map.of("tables", fewer)))

@@ -1,24 +1,26 @@
 package dev.penstock.broker.cli.sources;
 
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.penstock.testkit.TestCluster.TIMEOUT;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.Sources;
 import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import java.sql.SQLException;
-import java.util.stream.Stream;
-import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** A source stores what its definition names, whatever Postgres sends. Each test has a database and a source of its own. */
 @Tag("slow")
 @OnSharedCluster
@@ -46,7 +48,11 @@ class StoredPartsIT {
     }
 
     private void sql(String... statements) throws SQLException {
-        cluster.postgres().executeIn(name, Stream.concat(Stream.of("set role " + TestCluster.ROLE), Stream.of(statements)).toArray(String[]::new));
+        cluster.postgres()
+                .executeIn(
+                        name,
+                        Stream.concat(Stream.of("set role " + TestCluster.ROLE), Stream.of(statements))
+                                .toArray(String[]::new));
     }
 
     private String url() {
@@ -54,7 +60,9 @@ class StoredPartsIT {
     }
 
     private void add(String... tables) {
-        List<String> all = tables.length == 0 ? List.of() : Stream.concat(Stream.of(tables), Stream.of("public.marks")).toList();
+        List<String> all = tables.length == 0
+                ? List.of()
+                : Stream.concat(Stream.of(tables), Stream.of("public.marks")).toList();
         sources().add(new Sources.NewSource(name, url(), null, null, name, name, all, null));
         await().atMost(TIMEOUT).until(() -> sources().show(name).state().equals("streaming"));
     }
@@ -68,30 +76,45 @@ class StoredPartsIT {
     }
 
     private ObjectNode file(String members) throws Exception {
-        return (ObjectNode) new YAMLMapper().readTree("sources: [{name: %1$s, url: '%2$s', slot: %1$s, publication: %1$s, %3$s}]".formatted(name, url(), members));
+        return (ObjectNode) new YAMLMapper()
+                .readTree("sources: [{name: %1$s, url: '%2$s', slot: %1$s, publication: %1$s, %3$s}]"
+                        .formatted(name, url(), members));
     }
 
     /** Returns the table and the action of each row's event, with its new and old values, once the stream has all that is committed. */
     private List<String> stored() throws Exception {
         sql("insert into marks select count(*) from marks");
-        long marks = Long.parseLong(cluster.postgres().queryIn(name, "select count(*) from marks").getFirst());
-        return await().atMost(TIMEOUT)
-                .until(this::events, events -> events.stream().filter(one -> one.startsWith("marks insert")).count() == marks)
+        long marks = Long.parseLong(
+                cluster.postgres().queryIn(name, "select count(*) from marks").getFirst());
+        return await()
+                .atMost(TIMEOUT)
+                .until(
+                        this::events,
+                        events -> events.stream()
+                                        .filter(one -> one.startsWith("marks insert"))
+                                        .count()
+                                == marks)
                 .stream()
                 .filter(one -> !one.startsWith("marks ") && !one.contains(" schema "))
                 .toList();
     }
 
     private List<String> events() throws Exception {
-        return new ObjectMapper().readTree(cluster.client().json("/v1/streams/" + name + "/events?limit=1000")).path("events").valueStream()
-                .map(event -> (event.at("/metadata/table").asText() + " " + event.path("action").asText() + " " + event.path("record")
-                                + (event.path("changes").isEmpty() ? "" : " " + event.path("changes"))).replace("\"", ""))
+        return new ObjectMapper()
+                .readTree(cluster.client().json("/v1/streams/" + name + "/events?limit=1000"))
+                .path("events")
+                .valueStream()
+                .map(event -> (event.at("/metadata/table").asText() + " "
+                                + event.path("action").asText() + " " + event.path("record")
+                                + (event.path("changes").isEmpty() ? "" : " " + event.path("changes")))
+                        .replace("\"", ""))
                 .toList();
     }
 
     @Test
     void shouldDropAColumnBesideTheFullIdentityAlsoFromChangesThatWereNotReadYet() throws Exception {
-        database("beside", USERS + "alter table users replica identity full; create publication beside for table users");
+        database(
+                "beside", USERS + "alter table users replica identity full; create publication beside for table users");
         add();
         sources().pause(name);
         sql("insert into users values (1, 'ann', 's3cret', 'n')", "alter table users rename hash to digest");
@@ -100,8 +123,11 @@ class StoredPartsIT {
         sql("update users set name = 'anne', digest = 'an0ther'", "delete from users");
         sources().resume(name);
 
-        assertThat(stored()).containsExactly(
-                "users insert {id:1,name:ann,note:n}", "users update {id:1,name:anne,note:n} {name:ann}", "users delete {id:1,name:anne,note:n}");
+        assertThat(stored())
+                .containsExactly(
+                        "users insert {id:1,name:ann,note:n}",
+                        "users update {id:1,name:anne,note:n} {name:ann}",
+                        "users delete {id:1,name:anne,note:n}");
     }
 
     @ParameterizedTest
@@ -113,7 +139,8 @@ class StoredPartsIT {
             ended   | alter table users rename hash to digest                                                    | drop table users
             turned  | alter table users rename hash to x; alter table users rename note to hash; alter table users rename x to note | drop table users
             """)
-    void shouldKeepAColumnOutThroughMigrationsThatTheSourceIsBehind(String database, String before, String after) throws Exception {
+    void shouldKeepAColumnOutThroughMigrationsThatTheSourceIsBehind(String database, String before, String after)
+            throws Exception {
         database(database, USERS + "create publication " + database + " for table users");
         add("public.users");
         exclude("public.users", "hash");
@@ -121,10 +148,18 @@ class StoredPartsIT {
         stored();
         sources().pause(name);
 
-        sql(before, "insert into " + (before.contains("people") ? "people" : "users") + " values (2, 'bob', 's3cret', 'n')", after == null ? "select" : after);
+        sql(
+                before,
+                "insert into " + (before.contains("people") ? "people" : "users") + " values (2, 'bob', 's3cret', 'n')",
+                after == null ? "select" : after);
         sources().resume(name);
 
-        assertThat(stored()).hasSize(2).noneMatch(event -> event.contains("s3cret")).last().asString().contains("id:2,name:bob");
+        assertThat(stored())
+                .hasSize(2)
+                .noneMatch(event -> event.contains("s3cret"))
+                .last()
+                .asString()
+                .contains("id:2,name:bob");
     }
 
     @Test
@@ -136,9 +171,11 @@ class StoredPartsIT {
         exclude("public.visits", "address");
         String large = "(select string_agg(md5(i::text), '') from generate_series(1, 200) i)";
 
-        sql("alter table visits rename address to ip",
+        sql(
+                "alter table visits rename address to ip",
                 "create table second (n int, body text, ip text, id int not null); alter table visits attach partition second for values in (2)",
-                "insert into visits select id, 's3cret' || %1$s, 'text' || %1$s, 0 from generate_series(1, 2) id".formatted(large),
+                "insert into visits select id, 's3cret' || %1$s, 'text' || %1$s, 0 from generate_series(1, 2) id"
+                        .formatted(large),
                 "update visits set n = 1");
         sources().backfill(name, "public.second", null, null);
 
@@ -159,15 +196,21 @@ class StoredPartsIT {
                 create table salaries(id int primary key); create table days(id int primary key) partition by list (id);
                 create table may partition of days for values in (5); create table june partition of days for values in (6);
                 create publication adopted for table users, salaries, days""");
-        sql("select pg_create_logical_replication_slot('adopted', 'pgoutput')",
+        sql(
+                "select pg_create_logical_replication_slot('adopted', 'pgoutput')",
                 "insert into salaries values (1); insert into users values (1); insert into days values (5), (6); truncate salaries, users");
 
         add("public.users", "public.may");
 
-        assertThat(stored()).containsExactly("users insert {id:1,name:null,hash:null,note:null}", "may insert {id:5}", "users truncate null");
+        assertThat(stored())
+                .containsExactly(
+                        "users insert {id:1,name:null,hash:null,note:null}",
+                        "may insert {id:5}",
+                        "users truncate null");
         assertThat(cluster.client().json("/v1/streams/adopted/tables")).doesNotContain("salaries", "june");
         assertThat(cluster.client().json("/v1/alerts")).doesNotContain("salaries", "june");
-        assertThatThrownBy(() -> cluster.client().createGroup(GroupSpec.named("payroll").on(name).ofTables(List.of("public.salaries"))))
+        assertThatThrownBy(() -> cluster.client()
+                        .createGroup(GroupSpec.named("payroll").on(name).ofTables(List.of("public.salaries"))))
                 .hasMessageContaining("penstock sources add-table")
                 .hasMessageNotContaining("ALTER PUBLICATION");
 
@@ -186,22 +229,43 @@ class StoredPartsIT {
         stored();
         sources().pause(name);
 
-        sql("alter table users rename to people", "insert into people values (2)",
-                "create table june partition of days for values in (6)", "insert into days values (6)", "drop table june",
-                "create table july partition of days for values in (7)", "insert into days values (7)", "alter table days detach partition july");
+        sql(
+                "alter table users rename to people",
+                "insert into people values (2)",
+                "create table june partition of days for values in (6)",
+                "insert into days values (6)",
+                "drop table june",
+                "create table july partition of days for values in (7)",
+                "insert into days values (7)",
+                "alter table days detach partition july");
         sources().resume(name);
 
-        assertThat(stored()).hasSize(5).endsWith("people insert {id:2,name:null,hash:null,note:null}", "june insert {id:6}", "july insert {id:7}");
+        assertThat(stored())
+                .hasSize(5)
+                .endsWith(
+                        "people insert {id:2,name:null,hash:null,note:null}",
+                        "june insert {id:6}",
+                        "july insert {id:7}");
     }
 
     @Test
     void shouldStopStoringATableThatLeavesTheFileAndNoOther() throws Exception {
-        database("filed", USERS + "create table a(id int primary key); create table b(id int primary key); create publication filed for table users, a, b");
-        cluster.client().resources().apply(file("tables: [public.marks, public.users, public.a], excluded_columns: {public.users: [hash]}"), false, false);
+        database(
+                "filed",
+                USERS
+                        + "create table a(id int primary key); create table b(id int primary key); create publication filed for table users, a, b");
+        cluster.client()
+                .resources()
+                .apply(
+                        file(
+                                "tables: [public.marks, public.users, public.a], excluded_columns: {public.users: [hash]}"),
+                        false,
+                        false);
         sources().databases().addTables(name, List.of("public.b"), null);
         ObjectNode fewer = file("tables: [public.marks, public.users]");
 
-        assertThat(cluster.client().resources().plan(fewer, false).toString()).contains("stops storing the changes of public.a,");
+        assertThat(cluster.client().resources().plan(fewer, false).toString())
+                .contains("stops storing the changes of public.a,");
         cluster.client().resources().apply(fewer, false, false);
         sql("insert into a values (1); insert into b values (1); insert into users values (1, 'ann', 's3cret')");
 
@@ -220,7 +284,8 @@ class StoredPartsIT {
         assertThatThrownBy(() -> add("public.may")).hasMessageContaining("public.may under the name of its root");
 
         add("public.days");
-        assertThatThrownBy(() -> exclude("public.may", "n")).hasMessageContaining("exclude the column from public.days");
+        assertThatThrownBy(() -> exclude("public.may", "n"))
+                .hasMessageContaining("exclude the column from public.days");
     }
 
     @Test
@@ -229,9 +294,12 @@ class StoredPartsIT {
         add();
         exclude("public.users", "hash");
 
-        sql("alter table users drop constraint users_pkey, add primary key (id, hash)", "insert into users values (1, 'ann', 'h')");
+        sql(
+                "alter table users drop constraint users_pkey, add primary key (id, hash)",
+                "insert into users values (1, 'ann', 'h')");
 
-        await().atMost(TIMEOUT).until(() -> String.valueOf(sources().show(name).detail()).contains("include-column"));
+        await().atMost(TIMEOUT)
+                .until(() -> String.valueOf(sources().show(name).detail()).contains("include-column"));
         sources().databases().includeColumns(name, "public.users", List.of("hash"), null, false);
         assertThat(stored()).containsExactly("users insert {id:1,name:ann,hash:h,note:null}");
     }

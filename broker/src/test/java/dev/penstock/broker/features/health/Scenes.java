@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.health;
 
-import dev.penstock.storage.model.CaptureFacts;
 import static dev.penstock.base.status.Statuses.GIB;
 import static dev.penstock.base.status.Statuses.NOW_MILLIS;
 import static dev.penstock.base.status.Statuses.candidate;
@@ -28,6 +27,7 @@ import dev.penstock.base.status.Statuses;
 import dev.penstock.base.status.Worker;
 import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.storage.model.BackfillWait;
+import dev.penstock.storage.model.CaptureFacts;
 import dev.penstock.storage.model.DatabaseLocale;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.Failure;
@@ -126,7 +126,8 @@ public final class Scenes {
                                 Map.of("public.users", List.of("opted_out")),
                                 List.of(),
                                 DatabaseLocale.PLAIN,
-                                ReplicaIdentities.UNKNOWN, CaptureFacts.NONE))));
+                                ReplicaIdentities.UNKNOWN,
+                                CaptureFacts.NONE))));
             case WRITES_REJECTED ->
                 withIdentities(
                         well,

@@ -1,8 +1,5 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.storage.model.SourceDefinition;
-import dev.penstock.replicator.setup.StoredTables;
-import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.secrets.MasterKey;
@@ -15,6 +12,7 @@ import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
 import dev.penstock.replicator.postgres.publication.ColumnList;
+import dev.penstock.replicator.postgres.publication.ExcludedColumns;
 import dev.penstock.replicator.postgres.publication.IdentityChange;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
@@ -22,6 +20,7 @@ import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +111,8 @@ public final class FakeDatabases implements Databases {
 
     @Override
     public ExcludedColumns.Plan withoutColumns(SourceConfig source, Map<TableName, List<String>> columns) {
-        return new ExcludedColumns.Plan(new TableAlteration(List.of(), List.of()), SourceDefinition.EMPTY, SourceDefinition.EMPTY);
+        return new ExcludedColumns.Plan(
+                new TableAlteration(List.of(), List.of()), SourceDefinition.EMPTY, SourceDefinition.EMPTY);
     }
 
     @Override
@@ -136,8 +136,6 @@ public final class FakeDatabases implements Databases {
     public Optional<ColumnList.Listing> listing(SourceConfig source) {
         return Optional.empty();
     }
-
-    
 
     /** Returns the service of the sources in these databases, beside the configured 'main'. */
     public SourceService service(LocalLog stored, Optional<MasterKey> masterKey) {

@@ -165,7 +165,8 @@ public final class RelatedTableFinder implements AutoCloseable {
                 rights.hidesRows(),
                 below.stream()
                         .flatMap(one -> identities.rejectionOncePublished(one).stream())
-                        .toList(), !settings.capture().get().tables().isEmpty());
+                        .toList(),
+                !settings.capture().get().tables().isEmpty());
     }
 
     private static ForeignKey foreignKey(ResultSet row) throws SQLException {

@@ -13,12 +13,9 @@ import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.publication.TableFinder;
 import dev.penstock.replicator.postgres.publication.TableIdentities;
 import dev.penstock.storage.model.RejectedWrites;
-import dev.penstock.storage.model.TableFilter;
-import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,8 +31,6 @@ public final class TableListFinder {
             where c.relkind in ('r', 'p') and c.relpersistence <> 't' and n.nspname not in ('pg_catalog', 'information_schema')
             order by c.relispartition, n.nspname <> 'public', n.nspname, c.relname limit ?
             """;
-
-    
 
     private TableListFinder() {}
 
@@ -120,7 +115,8 @@ public final class TableListFinder {
                                 one.name(),
                                 view.typeOrText(one).declared(),
                                 !one.notNull(),
-                                one.presence() == TableShape.Presence.EXCLUDED || (one.presence() == TableShape.Presence.NOT_LISTED && !one.generated())))
+                                one.presence() == TableShape.Presence.EXCLUDED
+                                        || (one.presence() == TableShape.Presence.NOT_LISTED && !one.generated())))
                         .toList());
     }
 

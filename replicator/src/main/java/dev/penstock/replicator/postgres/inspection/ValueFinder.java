@@ -1,20 +1,20 @@
 package dev.penstock.replicator.postgres.inspection;
 
-import dev.penstock.replicator.postgres.rows.ValueTrials;
-import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.postgres.connection.PgSettings;
-import java.util.Map;
 import dev.penstock.replicator.doctor.DatabaseState.Values;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.KeySpelling;
+import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
+import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
+import dev.penstock.replicator.postgres.rows.ValueTrials;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -48,7 +48,9 @@ final class ValueFinder {
 
     private ValueFinder() {}
 
-    static Values values(Connection connection, PgSettings settings, List<String> wanted) throws SQLException, SourceFault { PgTableShapes shapes = new PgTableShapes(connection, settings);
+    static Values values(Connection connection, PgSettings settings, List<String> wanted)
+            throws SQLException, SourceFault {
+        PgTableShapes shapes = new PgTableShapes(connection, settings);
         Set<Integer> named = shapes.oids(wanted.stream().map(TableName::parse).toList());
         CatalogView view = shapes.withPartitions(shapes.published(named));
         List<TableShape> tables = view.tables().values().stream()
@@ -59,7 +61,7 @@ final class ValueFinder {
                 .sorted()
                 .toList();
         Map<String, String> unreadable = new ValueTrials(settings, connection).failures(view, tables, true);
-return Queries.list(
+        return Queries.list(
                         connection,
                         COLUMNS,
                         row -> new Values(keys, Queries.texts(row, 1), unreadable),

@@ -1,9 +1,7 @@
 package dev.penstock.replicator.postgres.publication;
 
-import dev.penstock.replicator.feed.CaptureFilter;
-import java.util.TreeMap;
-import dev.penstock.replicator.doctor.ColumnExclusion;
 import dev.penstock.replicator.doctor.ColumnInclusion;
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
@@ -16,14 +14,11 @@ import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Reads the column lists of a publication, and finds what it takes to add columns to one. Stateless. */
@@ -75,12 +70,17 @@ public final class ColumnList {
             for (TableShape table : view.tables().values()) {
                 if (filter.hasOwnExclusions(table)) {
                     List<String> listed = excluded.getOrDefault(table.name().text(), List.of());
-                    excluded.put(table.name().text(), table.columns(one -> one.presence() == TableShape.Presence.EXCLUDED || listed.contains(one.name())));
+                    excluded.put(
+                            table.name().text(),
+                            table.columns(one ->
+                                    one.presence() == TableShape.Presence.EXCLUDED || listed.contains(one.name())));
                 }
             }
             excluded.values().removeIf(List::isEmpty);
-            boolean dropsTables = view.tables().values().stream().anyMatch(table -> table.membership().isUnnamed());
-            boolean filtersRows = !dropsTables && !Queries.list(admin, ROW_FILTERS, row -> true, name).isEmpty();
+            boolean dropsTables = view.tables().values().stream()
+                    .anyMatch(table -> table.membership().isUnnamed());
+            boolean filtersRows = !dropsTables
+                    && !Queries.list(admin, ROW_FILTERS, row -> true, name).isEmpty();
             return TableFinder.publication(admin, name)
                     .map(found -> new Listing(dropsTables ? topmost(view) : found.listed(), excluded, filtersRows));
         } catch (SQLException e) {
@@ -92,7 +92,9 @@ public final class ColumnList {
     private static List<String> topmost(CatalogView view) {
         return view.tables().values().stream()
                 .filter(table -> view.sends(table)
-                        && table.ancestors().stream().flatMap(one -> view.table(one.oid()).stream()).noneMatch(view::sends))
+                        && table.ancestors().stream()
+                                .flatMap(one -> view.table(one.oid()).stream())
+                                .noneMatch(view::sends))
                 .map(table -> table.name().exactText())
                 .sorted()
                 .toList();
@@ -118,7 +120,8 @@ public final class ColumnList {
     }
 
     /** Returns what it takes to publish columns that the table's list leaves out. */
-    static TableAlteration with(Connection admin, String publication, TableShape stored, List<String> columns) throws SQLException {
+    static TableAlteration with(Connection admin, String publication, TableShape stored, List<String> columns)
+            throws SQLException {
         PgTableShapes shapes = new PgTableShapes(admin, publication);
         CatalogView view = shapes.published(Set.of(stored.oid()));
         TableShape table = view.table(stored.oid()).orElse(stored);
@@ -126,7 +129,8 @@ public final class ColumnList {
         if (!inclusion.obstacles().isEmpty() || table.publishedColumns().containsAll(columns)) {
             return new TableAlteration(List.of(), inclusion.obstacles());
         }
-        PublicationFacts facts = new PublicationFacts(publication, false, List.of(), new PublishedTables(shapes, view).facts(), Map.of());
+        PublicationFacts facts = new PublicationFacts(
+                publication, false, List.of(), new PublishedTables(shapes, view).facts(), Map.of());
         return new TableAlteration(facts.columnListStatements(table.name().text(), inclusion.list()), List.of());
     }
 }

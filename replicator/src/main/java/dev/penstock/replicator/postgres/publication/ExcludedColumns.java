@@ -1,26 +1,27 @@
 package dev.penstock.replicator.postgres.publication;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import dev.penstock.storage.model.TableVersion;
 import dev.penstock.replicator.doctor.ColumnExclusion;
-import dev.penstock.replicator.postgres.catalog.PgTableShapes;
-import dev.penstock.replicator.postgres.connection.SqlFaults;
-import dev.penstock.replicator.postgres.connection.PgConnections;
-import dev.penstock.replicator.postgres.connection.PgSettings;
-import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
-import dev.penstock.storage.model.TableName;
+import dev.penstock.replicator.postgres.catalog.PgTableShapes;
+import dev.penstock.replicator.postgres.connection.PgConnections;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.SourceDefinition;
-import java.sql.SQLException;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Set;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** What it takes to exclude columns from a source, or to include them again. Each method reads the catalog, changes nothing, and blocks. Stateless. */
 public final class ExcludedColumns {
 
@@ -54,7 +55,10 @@ public final class ExcludedColumns {
                             },
                             () -> obstacles.add("no such table: " + name.text())));
             return obstacles.isEmpty()
-                    ? new Plan(new TableAlteration(List.of(), List.of()), SourceDefinition.EMPTY, SourceDefinition.ofExcluded(added))
+                    ? new Plan(
+                            new TableAlteration(List.of(), List.of()),
+                            SourceDefinition.EMPTY,
+                            SourceDefinition.ofExcluded(added))
                     : Plan.refused(obstacles);
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "reading the columns");
@@ -71,21 +75,31 @@ public final class ExcludedColumns {
     public static Plan include(PgSettings settings, TableName name, List<String> columns) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings.forInspection())) {
             PgTableShapes shapes = new PgTableShapes(admin, settings);
-TableShape table = shapes.named(name).table(name).orElse(null);
+            TableShape table = shapes.named(name).table(name).orElse(null);
             if (table == null) {
                 return Plan.refused(List.of("no such table: " + name.text()));
             }
             CaptureFilter filter = settings.capture().get();
             Set<TableName> own = filter.namesOf(table.oid(), name, List.of());
-            List<Integer> numbers = table.asExcluded(one -> columns.contains(one.name())).stream().map(ExcludedColumn::number).toList();
-            List<ExcludedColumn> removed = filter.excludedFrom(filter.namesOf(table)).stream()
-                    .filter(one -> columns.contains(one.column()) || (one.oid() == table.oid() && numbers.contains(one.number())))
+            List<Integer> numbers = table.asExcluded(one -> columns.contains(one.name())).stream()
+                    .map(ExcludedColumn::number)
                     .toList();
-            Set<Integer> ancestors = table.ancestors().stream().map(TableVersion.Ancestor::oid).collect(Collectors.toSet());
+            List<ExcludedColumn> removed = filter.excludedFrom(filter.namesOf(table)).stream()
+                    .filter(one -> columns.contains(one.column())
+                            || (one.oid() == table.oid() && numbers.contains(one.number())))
+                    .toList();
+            Set<Integer> ancestors =
+                    table.ancestors().stream().map(TableVersion.Ancestor::oid).collect(Collectors.toSet());
             Stream<ExcludedColumn> ofAncestors = shapes.describe(ancestors, List.of()).tables().values().stream()
-                    .flatMap(above -> above.asExcluded(one -> one.presence() == TableShape.Presence.EXCLUDED && columns.contains(one.name())).stream());
-            List<String> inherited = Stream.concat(ofAncestors, removed.stream().filter(one -> !own.contains(one.table())))
-                    .map(one -> one.column() + " is excluded from " + one.table().text() + ", so include it there").distinct()
+                    .flatMap(above -> above
+                            .asExcluded(one ->
+                                    one.presence() == TableShape.Presence.EXCLUDED && columns.contains(one.name()))
+                            .stream());
+            List<String> inherited = Stream.concat(
+                            ofAncestors, removed.stream().filter(one -> !own.contains(one.table())))
+                    .map(one ->
+                            one.column() + " is excluded from " + one.table().text() + ", so include it there")
+                    .distinct()
                     .toList();
             TableAlteration list = ColumnList.with(admin, settings.publication(), table, columns);
             if (!inherited.isEmpty() || !list.obstacles().isEmpty()) {
@@ -93,7 +107,8 @@ TableShape table = shapes.named(name).table(name).orElse(null);
             }
             // An entry that is removed for its name may also stand for a column that had this name before.
             List<ExcludedColumn> kept = table.asExcluded(one -> !columns.contains(one.name())
-                    && removed.stream().anyMatch(entry -> entry.oid() == table.oid() && entry.number() == one.number()));
+                    && removed.stream()
+                            .anyMatch(entry -> entry.oid() == table.oid() && entry.number() == one.number()));
             return new Plan(list, SourceDefinition.ofExcluded(removed), SourceDefinition.ofExcluded(kept));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "reading the columns");

@@ -1,22 +1,20 @@
 package dev.penstock.replicator.postgres.publication;
 
-import dev.penstock.replicator.postgres.rows.ValueTrials;
-import dev.penstock.replicator.feed.TableShape;
-import dev.penstock.storage.model.CaptureFacts;
-import dev.penstock.replicator.feed.CaptureFilter;
-import java.util.ArrayList;
-import java.util.HashMap;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.WantedTables;
+import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
+import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.postgres.catalog.CatalogDigest;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.catalog.TableShapeSql;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.replicator.postgres.rows.ValueTrials;
+import dev.penstock.storage.model.CaptureFacts;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.ReplicaIdentities;
@@ -27,6 +25,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,7 +65,7 @@ public final class PgPublication {
     private final Connection admin;
     private final PgTableShapes shapes;
     private final CatalogDigest relations;
-private final ValueTrials trials;
+    private final ValueTrials trials;
     private @Nullable Basis basis;
     private Coverage publishedTables = new Coverage(List.of(), List.of());
 
@@ -77,7 +77,7 @@ private final ValueTrials trials;
         this.admin = admin;
         this.shapes = new PgTableShapes(admin, settings);
         this.relations = new CatalogDigest(admin);
-this.trials = new ValueTrials(settings, admin);
+        this.trials = new ValueTrials(settings, admin);
     }
 
     public OptionalLong publicationOid() throws SourceFault {
@@ -135,7 +135,9 @@ this.trials = new ValueTrials(settings, admin);
     }
 
     /** Postgres locks a table to write its row filter, so this fails while such a table is locked, and leaves the connection usable. */
-    private void refresh(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException, SourceFault { Queries.script(admin, "set lock_timeout = '50ms'");
+    private void refresh(CatalogView view, Set<String> known, List<TablePattern> patterns)
+            throws SQLException, SourceFault {
+        Queries.script(admin, "set lock_timeout = '50ms'");
         try {
             Coverage now = covers(view, known, patterns);
             // What was derived from an earlier result stays valid as long as it is the same object.
@@ -149,7 +151,9 @@ this.trials = new ValueTrials(settings, admin);
         Queries.script(admin, "reset lock_timeout");
     }
 
-    private Coverage covers(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException, SourceFault { PublishedTables published = new PublishedTables(shapes, view);
+    private Coverage covers(CatalogView view, Set<String> known, List<TablePattern> patterns)
+            throws SQLException, SourceFault {
+        PublishedTables published = new PublishedTables(shapes, view);
         Map<String, List<String>> columns = published.columns();
         Map<String, Long> oids = published.oids();
         Map<String, String> children = children();
@@ -163,9 +167,8 @@ this.trials = new ValueTrials(settings, admin);
             uncovered.addAll(unsent(left));
         }
         uncovered.addAll(PatternFinder.lacking(admin, settings.publication(), oids.values(), patterns));
-        ReplicaIdentities identities = new TableIdentities(
-                        admin, settings.publication(), view.tables().values())
-                .ofPublication(view, filter);
+        ReplicaIdentities identities =
+                new TableIdentities(admin, settings.publication(), view.tables().values()).ofPublication(view, filter);
         PublicationFacts facts =
                 facts(view, published.facts(), UnpublishedTables.read(admin, oids.values()), identities, patterns);
         return new Coverage(
@@ -179,10 +182,13 @@ this.trials = new ValueTrials(settings, admin);
                 facts);
     }
 
-    private PublicationFacts facts(CatalogView view,
+    private PublicationFacts facts(
+            CatalogView view,
             Map<String, PublicationFacts.Table> tables,
             Map<String, PublicationFacts.Unpublished> unpublished,
-            ReplicaIdentities identities, List<TablePattern> patterns) throws SQLException, SourceFault {
+            ReplicaIdentities identities,
+            List<TablePattern> patterns)
+            throws SQLException, SourceFault {
         Optional<Publication> found = TableFinder.publication(admin, settings.publication());
         return new PublicationFacts(
                 settings.publication(),
@@ -191,15 +197,15 @@ this.trials = new ValueTrials(settings, admin);
                 tables,
                 unpublished,
                 found.map(Publication::listed).orElse(List.of()),
-                found.filter(Publication::isRestricted).isPresent()
-                        ? laterColumns(view)
-                        : Map.of(),
+                found.filter(Publication::isRestricted).isPresent() ? laterColumns(view) : Map.of(),
                 UnloggedTables.read(
                         admin,
                         settings.publication(),
                         found,
                         patterns.stream().map(TablePattern::text).toList()),
-                Locales.read(admin, tables.keySet()), identities, capture(view, found.map(Publication::tables).orElse(Set.of())));
+                Locales.read(admin, tables.keySet()),
+                identities,
+                capture(view, found.map(Publication::tables).orElse(Set.of())));
     }
 
     /** A column that the source excludes is left out on purpose. */
@@ -208,7 +214,8 @@ this.trials = new ValueTrials(settings, admin);
         Map<String, List<String>> later = ColumnList.later(admin, settings.publication());
         Map<String, List<String>> missed = new HashMap<>();
         for (TableShape table : view.published()) {
-            List<String> columns = new ArrayList<>(later.getOrDefault(table.name().text(), List.of()));
+            List<String> columns =
+                    new ArrayList<>(later.getOrDefault(table.name().text(), List.of()));
             filter.excludedFrom(filter.namesOf(table)).forEach(one -> columns.remove(one.column()));
             if (!columns.isEmpty()) {
                 missed.put(table.name().text(), columns);
@@ -226,7 +233,8 @@ this.trials = new ValueTrials(settings, admin);
                         .toList(),
                 view.tables().values().stream()
                         .filter(filter::hasOwnExclusions)
-                        .flatMap(table -> table.asExcluded(one -> one.presence() == TableShape.Presence.EXCLUDED).stream())
+                        .flatMap(table ->
+                                table.asExcluded(one -> one.presence() == TableShape.Presence.EXCLUDED).stream())
                         .toList(),
                 trials.failures(view, view.published(), false));
     }
@@ -253,7 +261,7 @@ this.trials = new ValueTrials(settings, admin);
             return List.of();
         }
         CatalogView view = shapes.withPartitions(shapes.describe(oids, List.of()));
-CaptureFilter filter = settings.capture().get();
+        CaptureFilter filter = settings.capture().get();
         return oids.stream()
                 .flatMap(oid -> view.table(oid).stream())
                 .filter(table -> table.isTable() && !view.sends(table) && filter.takes(filter.namesOf(table)))

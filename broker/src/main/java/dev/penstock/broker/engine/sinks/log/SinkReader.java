@@ -1,8 +1,5 @@
 package dev.penstock.broker.engine.sinks.log;
 
-import java.util.function.Predicate;
-import dev.penstock.broker.engine.planning.KeyChange;
-import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.broker.engine.events.EventRenderer;
@@ -11,7 +8,9 @@ import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.KeyChange;
 import dev.penstock.broker.engine.planning.MessageVerdicts;
+import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.transforms.TransformFailed;
 import dev.penstock.sinks.Sequence;
@@ -24,6 +23,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the batches of one sink, for one generation and plan version of its group. One thread at a time calls it. */
@@ -86,19 +86,24 @@ public final class SinkReader {
 
     /** An update that becomes a dead letter is selected like any other, and fails when it is rendered. */
     private Function<GroupEvent, Optional<LaterChanges.Verdict>> incomplete(MachineView view, GroupState group) {
-        Removals removals = writing.readsLargeValues() ? null : filter.removals().orElse(null);
+        Removals removals =
+                writing.readsLargeValues() ? null : filter.removals().orElse(null);
         if (removals == null && (!isFinal() || !transforms.of(group).isShaped())) {
             return _ -> Optional.empty();
         }
         EventRenderer renderer = EventRenderer.forGroup(view, group, transforms, /* isFinal= */ true);
-        // The source has another value by now, which may be that of a row outside the filter. A change of the key must remove the old one.
+        // The source has another value by now, which may be that of a row outside the filter. A change of the key must
+        // remove the old one.
         Predicate<GroupEvent> needsValue = removals == null
                 ? renderer::lacksValue
                 : event -> !KeyChange.isIn(event.batch(), event.index())
-                        && (writing.isCopy() || removals.isUndecided(event.batch(), event.index()) || renderer.lacksValue(event));
+                        && (writing.isCopy()
+                                || removals.isUndecided(event.batch(), event.index())
+                                || renderer.lacksValue(event));
         LaterChanges later = new LaterChanges(view, log.batches(), group, filter);
         return event -> LaterChanges.namedBy(event.batch(), event.index())
-                .filter(_ -> needsValue.test(event) && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
+                .filter(_ -> needsValue.test(event)
+                        && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
                 .map(_ -> later.of(event, /* isReplayed= */ false));
     }
 

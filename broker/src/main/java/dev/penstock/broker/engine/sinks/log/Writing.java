@@ -9,4 +9,5 @@ package dev.penstock.broker.engine.sinks.log;
  * @param readsLargeValues true if it writes only the columns that an update has, and reads the others itself for a row that it lacks
  * @param place a digest of the settings that say where it writes
  */
-public record Writing(boolean wholeTransactions, boolean keepsEveryEvent, boolean isCopy, boolean readsLargeValues, long place) {}
+public record Writing(
+        boolean wholeTransactions, boolean keepsEveryEvent, boolean isCopy, boolean readsLargeValues, long place) {}

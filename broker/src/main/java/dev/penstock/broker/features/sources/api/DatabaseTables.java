@@ -23,7 +23,8 @@ record DatabaseTables(
     record DatabaseTable(
             @Safe String name,
 
-            @Safe @Doc("True if the source stores its changes, under its own name or that of its root or its partitions.")
+            @Safe
+            @Doc("True if the source stores its changes, under its own name or that of its root or its partitions.")
             boolean published,
 
             @Safe boolean partitioned,
@@ -46,7 +47,9 @@ record DatabaseTables(
             @Safe String type,
             @Safe boolean nullable,
 
-            @Safe @Doc("True if the source excludes it, or if the publication lists the table's columns without this one, which is not generated.")
+            @Safe
+            @Doc(
+                    "True if the source excludes it, or if the publication lists the table's columns without this one, which is not generated.")
             boolean excluded) {}
 
     static DatabaseTables of(TableList list) {

@@ -230,7 +230,8 @@ final class DoctorApi {
     private CompletableFuture<Reply<DoctorReport>> fixSource(Call<SourcePath, FixSourceRequest> call) {
         CheckSourceRequest check = call.body().check();
         return fix(check.target(call.parameters()), call.body().fixes())
-                .thenCompose(report -> sources.nameTables(call.parameters().source(), check.tables()).thenApply(named -> report));
+                .thenCompose(report -> sources.nameTables(call.parameters().source(), check.tables())
+                        .thenApply(named -> report));
     }
 
     private CompletableFuture<Reply<DatabaseTables>> tables(Target target) {
@@ -249,13 +250,15 @@ final class DoctorApi {
         if (!readers.isEmpty()) {
             throw Refused.of(readers, "No column was excluded.");
         }
-        return sources.columns().exclude(call.parameters().source(), table, request.columns(), request.dryRun()).thenApply(done -> Reply.ok(new ExcludedColumns(List.of(), !request.dryRun(), COST_OF_EXCLUSION)));
+        return sources.columns()
+                .exclude(call.parameters().source(), table, request.columns(), request.dryRun())
+                .thenApply(done -> Reply.ok(new ExcludedColumns(List.of(), !request.dryRun(), COST_OF_EXCLUSION)));
     }
 
     private CompletableFuture<Reply<IncludedColumns>> includeColumns(String source, ExcludeColumnsRequest request) {
         TableName table = BackfillApi.checkedTable(request.table());
-        return sources.columns().include(
-                        source, table, request.columns(), request.as().map(OtherRole::account), request.dryRun())
+        return sources.columns()
+                .include(source, table, request.columns(), request.as().map(OtherRole::account), request.dryRun())
                 .thenApply(
                         statements -> Reply.ok(new IncludedColumns(statements, !request.dryRun(), COST_OF_INCLUSION)));
     }

@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.sources.api;
 
-import dev.penstock.storage.model.SourceDefinition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -8,6 +7,7 @@ import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.storage.model.SourceDefinition;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -71,8 +71,12 @@ final class ExcludedColumnsMember {
     /** A file need not name all excluded columns, because applying it never includes one. It may have their former names. */
     static boolean isMet(Resource wanted, Resource exported, SourceDefinition definition) {
         Map<String, List<String>> excluded = of(exported);
-        return of(wanted).entrySet().stream().allMatch(table -> table.getValue().stream()
-                .allMatch(column -> excluded.getOrDefault(table.getKey(), List.of()).contains(column)
-                        || definition.excluded().stream().anyMatch(one -> one.table().text().equals(table.getKey()) && one.column().equals(column))));
+        return of(wanted).entrySet().stream()
+                .allMatch(table -> table.getValue().stream()
+                        .allMatch(column -> excluded.getOrDefault(table.getKey(), List.of())
+                                        .contains(column)
+                                || definition.excluded().stream()
+                                        .anyMatch(one -> one.table().text().equals(table.getKey())
+                                                && one.column().equals(column))));
     }
 }

@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.sources.api;
 
-import dev.penstock.broker.features.sources.FilterCheck;
 import static dev.penstock.broker.features.sources.api.SourceRequests.API;
 import static dev.penstock.broker.features.sources.api.SourceRequests.FOR_DATABASE;
 import static dev.penstock.broker.features.sources.api.SourceRequests.command;
@@ -10,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
+import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.SourceService;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Default;
@@ -73,10 +73,10 @@ final class SourceChanges {
 
     private final SourceService service;
     private final SourceApi sources;
-private final FilterCheck filters;
+    private final FilterCheck filters;
 
     SourceChanges(SourceService service, SourceApi sources, FilterCheck filters) {
-this.filters = filters;
+        this.filters = filters;
         this.service = service;
         this.sources = sources;
     }
@@ -176,7 +176,10 @@ this.filters = filters;
 
     private CompletableFuture<Reply<ForgottenTable>> forget(String name, ForgetTableRequest request) {
         TableName table = BackfillApi.checkedTable(request.table());
-        return service.forget(name, table, filters.publication(name).capture().unnamedTables().contains(table.text()))
+        return service.forget(
+                        name,
+                        table,
+                        filters.publication(name).capture().unnamedTables().contains(table.text()))
                 .thenApply(done ->
                         Reply.ok(new ForgottenTable(table.text(), done.known())).withLogIndex(done.logIndex()));
     }

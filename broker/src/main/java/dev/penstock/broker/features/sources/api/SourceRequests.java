@@ -51,7 +51,8 @@ public final class SourceRequests {
 
             @Doc("The default is `penstock`.") Optional<String> publication,
 
-            @Doc("The tables that the source stores, each as `schema.table` or as a pattern such as `public.*`. The default is its whole publication.")
+            @Doc(
+                    "The tables that the source stores, each as `schema.table` or as a pattern such as `public.*`. The default is its whole publication.")
             @Default("")
             @Range(max = MAX_TABLES)
             List<String> tables) {

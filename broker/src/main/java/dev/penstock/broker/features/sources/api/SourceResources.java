@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.sources.api;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.config.ConnectionString;
@@ -35,6 +34,7 @@ import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -154,8 +154,11 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         publications.awaitRefresh(source.name());
         Published published = publications.published(source.name());
         List<String> own = source.setup().tables();
-        List<String> named = sources.configOf(source.name()).map(config -> config.capture().get().tables()).orElse(List.of());
-        List<String> listed = !named.isEmpty() && !named.contains("*.*") ? named
+        List<String> named = sources.configOf(source.name())
+                .map(config -> config.capture().get().tables())
+                .orElse(List.of());
+        List<String> listed = !named.isEmpty() && !named.contains("*.*")
+                ? named
                 : published.known() ? published.facts().listed() : sources.knownTables(source.name());
         // A source without tables demands a publication that exists, which is better than one that differs from its
         // owner's.
@@ -172,12 +175,19 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                                 .name()
                                 .filter(selected::wants)
                                 .isEmpty());
-        
-        return Stream.concat(own.stream(), gained).filter(table -> isPublished(source.name(), table)).distinct().sorted().toList();
+
+        return Stream.concat(own.stream(), gained)
+                .filter(table -> isPublished(source.name(), table))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private boolean isPublished(String source, String table) {
-        return TablePattern.parse(table).name().filter(name -> publications.isLeftOut(source, name)).isEmpty();
+        return TablePattern.parse(table)
+                .name()
+                .filter(name -> publications.isLeftOut(source, name))
+                .isEmpty();
     }
 
     @Override
@@ -243,7 +253,9 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         Resource exported = exported(present);
         members.set(
                 ExcludedColumnsMember.NAME,
-                (ExcludedColumnsMember.isMet(wanted, exported, sources.definitionOf(present.name())) ? wanted : exported)
+                (ExcludedColumnsMember.isMet(wanted, exported, sources.definitionOf(present.name()))
+                                ? wanted
+                                : exported)
                         .members()
                         .get(ExcludedColumnsMember.NAME));
         return present.with(members).agreeingWith(wanted, exported);
@@ -282,8 +294,11 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
     private void leaveOutColumns(Change change, boolean dryRun) {
         if (change.sets(ExcludedColumnsMember.NAME)) {
             Map<TableName, List<String>> columns = new HashMap<>();
-            ExcludedColumnsMember.of(change.resource()).forEach((table, names) -> columns.put(TableName.parse(table), names));
-            sources.columns().exclude(described(change.resource()), columns, dryRun).join();
+            ExcludedColumnsMember.of(change.resource())
+                    .forEach((table, names) -> columns.put(TableName.parse(table), names));
+            sources.columns()
+                    .exclude(described(change.resource()), columns, dryRun)
+                    .join();
         }
     }
 
@@ -295,7 +310,8 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 List.of("Postgres retains WAL for the slot " + slot + " until Penstock has read it.");
             case UPDATE ->
                 change.effectsOfMembers(member -> switch (member) {
-                    case "tables" -> "The source stores new tables, which are added to the publication, and stops storing those that are taken out.";
+                    case "tables" ->
+                        "The source stores new tables, which are added to the publication, and stops storing those that are taken out.";
                     case ExcludedColumnsMember.NAME ->
                         "The source stores no further value of these columns. A column that is excluded stays so.";
                     case OldValuesMember.NAME -> OldValuesMember.EFFECT;

@@ -234,12 +234,16 @@ final class OldValueWarnings {
     private Optional<Warning> ofUnchanged(Predicate<TableName> isAffected, Function<List<TableName>, String> text) {
         boolean reads = selection.published.wholeRows();
         Map<String, String> unreadable = selection.published.facts().capture().unreadable();
-        return affected(Action.UPDATE, table -> (!reads || unreadable.containsKey(table.text())) && isAffected.test(table))
+        return affected(
+                        Action.UPDATE,
+                        table -> (!reads || unreadable.containsKey(table.text())) && isAffected.test(table))
                 .map(tables -> selection.lackingOldValues(
                         Risk.MISSING_LARGE_VALUES,
                         text,
                         reads
-                                ? "The source cannot read such values from " + tables.getFirst().text() + ", because " + unreadable.get(tables.getFirst().text())
+                                ? "The source cannot read such values from "
+                                        + tables.getFirst().text() + ", because "
+                                        + unreadable.get(tables.getFirst().text())
                                 : "With `penstock sources update --whole-rows` the source reads such values from the table",
                         tables));
     }

@@ -1,7 +1,5 @@
 package dev.penstock.broker.features.destinations.redis;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +12,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** What a sink that sends messages does with an update whose large value the source could not read. */
@@ -37,8 +37,16 @@ class UnreadValuesIT {
             cluster.postgres().execute("""
                     create table drafts (id int primary key, title text, body text); alter table drafts alter body set storage external;
                     grant select on drafts to %s; alter publication penstock add table drafts""".formatted(TestCluster.ROLE));
-            create(cluster, server.port(), "bare", "'filter':{'tables':['public.drafts'],'actions':['insert','update']},'transform':{'format':'row'}");
-            create(cluster, server.port(), "lenient", "'filter':{'tables':['public.drafts']},'transform':{'format':'row'},'accept':['missing_large_values']");
+            create(
+                    cluster,
+                    server.port(),
+                    "bare",
+                    "'filter':{'tables':['public.drafts'],'actions':['insert','update']},'transform':{'format':'row'}");
+            create(
+                    cluster,
+                    server.port(),
+                    "lenient",
+                    "'filter':{'tables':['public.drafts']},'transform':{'format':'row'},'accept':['missing_large_values']");
 
             cluster.postgres()
                     .execute(
@@ -63,22 +71,37 @@ class UnreadValuesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"row", "native"})
-    void shouldNotReadTheTextOfTheNextOwnerForASinkThatRemovesRows(String format, InProcessCluster cluster, @TempDir Path directory) throws Exception {
+    void shouldNotReadTheTextOfTheNextOwnerForASinkThatRemovesRows(
+            String format, InProcessCluster cluster, @TempDir Path directory) throws Exception {
         try (QueueProcess server = QueueProcess.redis(directory, FreePorts.one(), "appendonly no");
                 Jedis redis = new Jedis("127.0.0.1", server.port(), 60_000)) {
             cluster.postgres().execute("""
                     create table of_%2$s (id int primary key, tenant int, title text, body text); alter table of_%2$s alter body set storage external;
                     grant select on of_%2$s to %1$s; alter publication penstock add table of_%2$s""".formatted(TestCluster.ROLE, format));
-            create(cluster, server.port(), format, "'filter':{'tables':['public.of_%1$s'],'where':'record.tenant == 1'},'remove_unmatched':true,'transform':{'format':'%1$s'}".formatted(format));
+            create(
+                    cluster,
+                    server.port(),
+                    format,
+                    "'filter':{'tables':['public.of_%1$s'],'where':'record.tenant == 1'},'remove_unmatched':true,'transform':{'format':'%1$s'}"
+                            .formatted(format));
 
-            cluster.postgres().execute(
-                    "insert into of_%s values (1, 1, 'first', repeat('mine', 1000))".formatted(format),
-                    "update of_%1$s set title = 'new'; update of_%1$s set tenant = 2, body = repeat('theirs', 1000)".formatted(format),
-                    "insert into of_%s values (2, 1, 'last', '')".formatted(format));
+            cluster.postgres()
+                    .execute(
+                            "insert into of_%s values (1, 1, 'first', repeat('mine', 1000))".formatted(format),
+                            "update of_%1$s set title = 'new'; update of_%1$s set tenant = 2, body = repeat('theirs', 1000)"
+                                    .formatted(format),
+                            "insert into of_%s values (2, 1, 'last', '')".formatted(format));
 
-            await().atMost(TestCluster.TIMEOUT).until(() -> redis.xrange(format, "-", "+").toString().contains("last"));
-            assertThat(redis.xrange(format, "-", "+").toString()).contains("mine", "delete").doesNotContain("theirs");
-            assertThat(cluster.client().deadLetters(format).list(null, 10, false).letters()).isEmpty();
+            await().atMost(TestCluster.TIMEOUT)
+                    .until(() -> redis.xrange(format, "-", "+").toString().contains("last"));
+            assertThat(redis.xrange(format, "-", "+").toString())
+                    .contains("mine", "delete")
+                    .doesNotContain("theirs");
+            assertThat(cluster.client()
+                            .deadLetters(format)
+                            .list(null, 10, false)
+                            .letters())
+                    .isEmpty();
         }
     }
 }

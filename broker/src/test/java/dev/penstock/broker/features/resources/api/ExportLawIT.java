@@ -138,7 +138,7 @@ class ExportLawIT {
     @Test
     void shouldNameALaterColumnUntilItIsExcludedToo() throws Exception {
         sql("alter publication shop drop table a; alter publication shop add table a (id, status, note, secret)");
-sql("alter table a add opted_out bool");
+        sql("alter table a add opted_out bool");
 
         await().atMost(TestCluster.TIMEOUT).until(() -> alerts().contains("public.a.opted_out"));
         assertThat(alerts()).contains("columns_unpublished").doesNotContain("public.a.card");
@@ -173,8 +173,9 @@ sql("alter table a add opted_out bool");
         apply(yaml.readTree(exported));
         assertThat(apply(yaml.readTree(exported.replace(excluded, "{}")))).isEmpty();
         sql("insert into a (id, iban) values (77, 'DE02')");
-await().atMost(TestCluster.TIMEOUT).until(() -> cluster.client().json("/v1/streams/shop/events").contains("\"id\":77"));
-assertThat(cluster.client().json("/v1/streams/shop/events")).doesNotContain("iban", "DE02");
+        await().atMost(TestCluster.TIMEOUT)
+                .until(() -> cluster.client().json("/v1/streams/shop/events").contains("\"id\":77"));
+        assertThat(cluster.client().json("/v1/streams/shop/events")).doesNotContain("iban", "DE02");
     }
 
     private void change(Random random, int step) throws Exception {

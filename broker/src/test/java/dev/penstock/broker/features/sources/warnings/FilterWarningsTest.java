@@ -96,16 +96,16 @@ class FilterWarningsTest {
             public.orders   | `` | has(changes.status)         | replica-identity --table public.orders
             ``              | `` | changes.status == 'new'     | replica-identity --table public.orders
             tenant_*.bills  | `` | has(changes.total)          | replica-identity --table tenant_2.bills
-            public.orders   | `` | record.status == 'paid'     | action delete of public.orders
-            ``              | `` | record.status == 'paid'     | action delete of public.orders
-            *.bills         | `` | record.total > 1            | action delete of tenant_2.bills,
+            public.orders   | `` | record.status == 'paid'     | decide the deletes of public.orders
+            ``              | `` | record.status == 'paid'     | decide the deletes of public.orders
+            *.bills         | `` | record.total > 1            | decide the deletes of tenant_2.bills,
             public.orders   | `` | record.status == 'paid' or record.id == 1 | the deletes of public.orders lack
             public.orders   | `` | coalesce(record.status, '') == 'paid' | so it cannot decide them
             public.orders   | `` | record.status == null | so it cannot decide them
             public.orders   | update | record.status.code == 1 | reads record.status, which an update of public.orders lacks
             public.orders   | update | 'a' in record.status    | if the value is large
             public.orders   | update | lower(record.status) like '%a%' | if the value is large
-            public.orders   | insert delete | record.status == 'paid' | action delete of public.orders
+            public.orders   | insert delete | record.status == 'paid' | decide the deletes of public.orders
             public.orders   | `` | action == 'delete' and record.status == 'paid' | replica identity (id)
             public.orders   | delete | record.stauts == 'paid' | did you mean status?
             public.users    | insert update | has(changes.name) | only an update has changes
