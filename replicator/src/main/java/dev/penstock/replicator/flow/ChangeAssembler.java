@@ -253,7 +253,7 @@ final class ChangeAssembler {
 
     private ChangeEvent withOldRow(ChangeEvent event, Relation relation, PgOutputMessage.RowChange change) {
         return partitions
-                .unexpectedOldRow(change, () -> versions.versionOf(relation))
+                .oldRowOf(change, () -> versions.versionOf(relation))
                 .filter(_ -> storesExactValues())
                 .map(old -> event.withMetadata(old.written()))
                 .orElse(event);

@@ -109,16 +109,18 @@ final class PartitionIdentities {
         };
     }
 
-    /** Returns what an update of a root has of its old row, if that is not what the root's replica identity implies. */
-    Optional<OldRow> unexpectedOldRow(RowChange logged, Supplier<Optional<TableVersion>> version) {
+    /** Returns what an update of a root has of its old row, if that is whole or if the root's replica identity suggests that it is. */
+    Optional<OldRow> oldRowOf(RowChange logged, Supplier<Optional<TableVersion>> version) {
         if (byRoot.isEmpty()
                 || !(logged instanceof PgOutputMessage.Update update)
                 || !byRoot.containsKey(update.relation())) {
             return Optional.empty();
         }
-        boolean isWhole = update.old() != null && !update.oldIsKey();
+        if (update.old() != null && !update.oldIsKey()) {
+            return Optional.of(OldRow.FULL);
+        }
         return version.get()
-                .filter(root -> isWhole != (root.replicaIdentity() == TableVersion.ReplicaIdentity.FULL))
-                .map(_ -> isWhole ? OldRow.FULL : OldRow.KEY);
+                .filter(root -> root.replicaIdentity() == TableVersion.ReplicaIdentity.FULL)
+                .map(_ -> OldRow.KEY);
     }
 }

@@ -92,12 +92,12 @@ class PartitionCasesIT extends PostgresTestBase {
                         "update x.f key={\"id\":12} {\"id\":12,\"v\":\"b\"} was={\"id\":11} unchanged=[\"big\"] unparsed=[],\"old_row\":\"key\"",
                         "delete x.f key={\"id\":12} {\"id\":12}",
                         "insert x.f key={\"id\":13} {\"id\":13,\"v\":null,\"big\":\"z\"}",
-                        "update x.f key={\"id\":13} {\"id\":13,\"v\":\"c\",\"big\":\"z\"} was={\"v\":null}",
+                        "update x.f key={\"id\":13} {\"id\":13,\"v\":\"c\",\"big\":\"z\"} was={\"v\":null} unparsed=[],\"old_row\":\"full\"",
                         "delete x.f key={\"id\":13} {\"id\":13,\"v\":\"c\",\"big\":\"z\"}");
     }
 
     @ParameterizedTest
-    @CsvSource({"full, 12, -, KEY", "default, 12, FULL, -", "full, 11, -, -", "default, 11, -, -"})
+    @CsvSource({"full, 12, FULL, KEY", "default, 12, FULL, -", "full, 11, -, -", "default, 11, -, -"})
     void shouldTellForEachUpdateWhetherItsOldRowIsWhole(String identity, int level, String ofFull, String ofKeyed)
             throws SQLException {
         // given

@@ -5,6 +5,7 @@ import dev.penstock.expressions.RowCondition;
 import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.OldRow;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
@@ -47,9 +48,16 @@ final class ChangedRow {
         });
     }
 
-    /** Postgres updates a table without a key only with REPLICA IDENTITY FULL, which tells also for an event without a version. */
+    /**
+     * Postgres updates a table without a key only with REPLICA IDENTITY FULL, which tells also for an event without a version. A partition can
+     * have another identity than its root, and events from below feature level 12 do not say so.
+     */
     private boolean namesAllChanges(EventAt update) {
-        return !hasKey() || update.hasWholeOldRow();
+        boolean isInDoubt =
+                version.filter(table -> !table.origin().partitions().oids().isEmpty())
+                                .isPresent()
+                        && OldRow.stored(update.unparsed()).isEmpty();
+        return !hasKey() || (!isInDoubt && update.hasWholeOldRow());
     }
 
     boolean hasKey() {

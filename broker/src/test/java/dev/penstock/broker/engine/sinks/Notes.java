@@ -50,6 +50,10 @@ final class Notes {
     private final Transactions transactions = new Transactions(stepped.log);
 
     Notes(TableVersion.ReplicaIdentity identity) {
+        this(identity, TableOrigin.NONE);
+    }
+
+    Notes(TableVersion.ReplicaIdentity identity, TableOrigin origin) {
         Events.open(stepped.log);
         List<String> names = List.of("id", "tenant", "body");
         ColumnType number = ColumnType.builtIn(23, "int4", "integer", -1);
@@ -72,7 +76,7 @@ final class Notes {
                 },
                 0,
                 List.of(),
-                TableOrigin.NONE);
+                origin);
         submit(new VersionCommand.AppendVersions(1, SourcePosition.ORIGIN, List.of(version), new byte[0]));
     }
 

@@ -13,6 +13,8 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion.ReplicaIdentity;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
@@ -155,5 +157,20 @@ class UnsentOldValuesTest {
         table.create("removes", OF_TENANT.withSettings(REMOVES));
 
         assertThat(table.offsets("removes")).containsExactly(1L);
+    }
+
+    @Test
+    void shouldRemoveARowOfARootWhoseUpdateDoesNotSayThatItsOldRowIsWhole() {
+        TableOrigin.Partitions partitions = new TableOrigin.Partitions(List.of(5), 0, 0);
+        Notes root = new Notes(
+                ReplicaIdentity.FULL,
+                new TableOrigin(
+                        Lsn.ZERO, 0, 0, 0, 0, List.of(), 0, false, 0, 0, 0, partitions, TableOrigin.Terms.UNKNOWN));
+        root.add(Action.UPDATE, 1, "{'id':1,'tenant':8}").commit();
+        root.add(Action.UPDATE, 2, "{'id':2,'tenant':8}", event -> event.unparsed(Notes.json("[],'old_row':'full'")))
+                .commit();
+        root.create("removes", OF_TENANT.withSettings(REMOVES));
+
+        assertThat(root.offsets("removes")).containsExactly(0L);
     }
 }
