@@ -42,6 +42,11 @@ final class ReselectBatch {
         return byKey.size();
     }
 
+    /** Returns the last change of each of the {@link #rows}. */
+    List<LackingChange> lastChanges() {
+        return byKey.values().stream().map(row -> row.changes.getLast()).toList();
+    }
+
     List<ValueRequest.Row> rows() {
         return byKey.entrySet().stream()
                 .map(row -> new ValueRequest.Row(row.getKey(), row.getValue().wanted))

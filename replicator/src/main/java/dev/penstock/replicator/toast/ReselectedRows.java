@@ -6,13 +6,15 @@ import dev.penstock.replicator.feed.ValueRequest;
 import dev.penstock.replicator.feed.ValueRequest.Found;
 import dev.penstock.replicator.toast.HeldMessages.Held;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Re-selected rows that are not yet matched to their updates. Only the stream up to the transaction that wrote a row
- * tells that, so a row whose writer it has not reached counts as not found. One thread, one use.
+ * tells that, so a row whose writer it has not reached counts as not found. For a row that is gone, or whose values are null by now, the stream
+ * tells which later change is the cause. One thread, one use.
  */
 final class ReselectedRows {
 
@@ -22,20 +24,32 @@ final class ReselectedRows {
     /** How long the stream may stand still before the rows are given up. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** @param last the last change that has asked for the row */
+    private record Open(Found row, LackingChange last) {}
+
+    private final ToastTable table;
     private final ReselectBatch batch;
     private final ValueRequest.Result result;
     private final KeyHistory history;
 
-    private final Queue<Found> open = new ArrayDeque<>();
+    private final Queue<Open> open = new ArrayDeque<>();
     private long movedNanos = System.nanoTime();
     private boolean hasMoved;
     private boolean hasAskedForFlush;
 
-    ReselectedRows(ReselectBatch batch, ValueRequest.Result result, KeyHistory history) {
+    ReselectedRows(ToastTable table, ReselectBatch batch, ValueRequest.Result result, KeyHistory history) {
+        this.table = table;
         this.batch = batch;
         this.result = result;
         this.history = history;
-        result.rows().stream().filter(row -> !row.values().isEmpty()).forEach(open::add);
+        List<LackingChange> lastChanges = batch.lastChanges();
+        for (int i = 0; i < result.rows().size(); i++) {
+            Found row = result.rows().get(i);
+            boolean isTooLarge = row.values().isEmpty() && row.readBytes() > 0;
+            if (!isTooLarge) {
+                open.add(new Open(row, lastChanges.get(i)));
+            }
+        }
     }
 
     /** Looks further ahead, and returns whether another call can tell more. */
@@ -63,10 +77,17 @@ final class ReselectedRows {
     }
 
     private boolean wantsMore() {
-        while (!open.isEmpty() && isReached(open.element())) {
+        while (!open.isEmpty() && isSettled(open.element())) {
             open.remove();
         }
         return !open.isEmpty() && history.hasRoom();
+    }
+
+    /** A row that is gone has no writer, so this saves reading on to the end of the WAL once the change that removed it has arrived. */
+    private boolean isSettled(Open one) {
+        return isReached(one.row)
+                || (one.row.values().isEmpty()
+                        && history.unendedOf(table, one.last).isEmpty());
     }
 
     private boolean isReached(Found row) {

@@ -165,7 +165,7 @@ public final class UnchangedToastFetcher {
         } else if (result.rows().size() == maxRows) {
             rowsPerQuery.put(oid, Math.min(MOST_ROWS, 2 * maxRows));
         }
-        return new ReselectedRows(batch, result, history);
+        return new ReselectedRows(table, batch, result, history);
     }
 
     /** It ends at a transaction that queries do not see yet. A row whose budget is tight is read only for its own change. */

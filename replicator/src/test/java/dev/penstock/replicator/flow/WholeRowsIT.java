@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A source that re-selects unchanged TOAST values. A large value is one letter many times, which the lines show as that letter in brackets. */
@@ -197,6 +198,17 @@ class WholeRowsIT extends PostgresTestBase {
                         "update {id:4,n:1,body:<a>,doc:<d>} [body, doc]");
         assertThat(superseders(10))
                 .containsExactly("update 1", "", "", "delete 4", "", "update 6", "", "truncate 9", "", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"update t set body = null, update", "delete from t, delete", "update t set id = 2, update"})
+    void shouldNameALaterChangeFarAheadThatLeavesNoValueToRead(String later, String action) throws SQLException {
+        source.sql(POSTS, "create table other(id int)", "insert into t values (1, 0, big('a'))");
+        commitUnread("for table t, other", "update t set n = 1", "insert into other select generate_series(1, 5000)", later);
+
+        start();
+
+        assertThat(superseders(5002)).first().isEqualTo(action + " 5001");
     }
 
     @Test

@@ -30,13 +30,14 @@ record ValueSql(
 
     /**
      * The size is limited twice. The stored size costs nothing to ask for, and keeps Postgres from reading far more than it sends. The size of
-     * the texts limits what arrives, also if the values are compressed well.
+     * the texts limits what arrives, also if the values are compressed well. A row whose values are too large to be read at all has the size 1,
+     * because 0 means that the row or its values are gone.
      */
     private static final String QUERY = """
             select cast(cast(writer as text) as bigint), bytes, %1$s
             from (select *, sum(bytes) over (order by n rows unbounded preceding) - bytes as earlier
-              from (select *, cast(0 as bigint) + %2$s as bytes
-                from (select n, writer, %3$s
+              from (select *, greatest(cast(0 as bigint) + %2$s, least(stored_bytes, 1)) as bytes
+                from (select n, writer, cast(0 as bigint) + %4$s as stored_bytes, %3$s
                   from (select k.n, found.*, sum(cast(0 as bigint) + %4$s)
                           over (order by k.n rows between unbounded preceding and 1 preceding) as earlier
                         from unnest(%5$s) with ordinality k(%6$s, wanted, n)
