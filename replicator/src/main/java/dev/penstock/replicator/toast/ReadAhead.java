@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +44,15 @@ public final class ReadAhead implements ChangeFeed, AutoCloseable {
 
     private boolean isMalformed;
 
+    private Consumer<PgOutputMessage.RowChange> observer = _ -> {};
+
     public ReadAhead(ChangeFeed feed) {
         this.feed = feed;
+    }
+
+    /** Sets who is shown each change of a row when it is the present message. */
+    void onChange(Consumer<PgOutputMessage.RowChange> observer) {
+        this.observer = observer;
     }
 
     long place() {
@@ -153,7 +161,12 @@ public final class ReadAhead implements ChangeFeed, AutoCloseable {
 
     @Override
     public PgOutputMessage message(boolean isOversized) throws MalformedMessageException {
-        return present == null ? feed.message(isOversized) : Objects.requireNonNull(present.message());
+        PgOutputMessage message =
+                present == null ? feed.message(isOversized) : Objects.requireNonNull(present.message());
+        if (message instanceof PgOutputMessage.RowChange change) {
+            observer.accept(change);
+        }
+        return message;
     }
 
     @Override

@@ -1,8 +1,13 @@
 package dev.penstock.replicator.toast;
 
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 
 /**
  * Limits the bytes that are re-selected for each row, so that one hot row neither fills the log nor delays other tables. A row runs up a
@@ -18,8 +23,8 @@ final class RowBudgets {
     /** A row without debt gets values of any size, and any other row gets them while its debt stays within this. */
     private static final long MAX_DEBT_BYTES = 2 << 20;
 
-    /** The accounts that were not used for the longest time are forgotten. */
-    private static final int MOST_ACCOUNTS = 10_000;
+    /** The rows whose accounts were not used for the longest time are forgotten. */
+    private static final int MOST_ROWS = 10_000;
 
     /** @param valueBytes the size of the values when they were last read */
     private record Account(long debtBytes, long micros, long valueBytes) {
@@ -41,7 +46,21 @@ final class RowBudgets {
         }
     }
 
-    private final SequencedMap<Long, Account> accounts = new LinkedHashMap<>();
+    /** By row, and then by the lacking columns, because an update that sends the large value and lacks only a small one needs another account. */
+    private final SequencedMap<Long, Map<BitSet, Account>> accounts = new LinkedHashMap<>();
+
+    boolean isEmpty() {
+        return accounts.isEmpty();
+    }
+
+    /** Forgets the sizes of the columns that a change of the row has sent. The debts stay. */
+    void forgetSizes(long row, IntPredicate isSent) {
+        Map<BitSet, Account> ofRow = accounts.get(row);
+        if (ofRow != null) {
+            ofRow.replaceAll((columns, account) ->
+                    columns.stream().anyMatch(isSent) ? new Account(account.debtBytes, account.micros, 0) : account);
+        }
+    }
 
     /** Returns the size that the values of the change had when they were last read, or 0 if they were free or it is unknown. */
     long knownBytes(LackingChange change) {
@@ -61,23 +80,23 @@ final class RowBudgets {
     /** Takes note of a change, once. */
     void record(LackingChange change, long valueBytes, boolean wasGiven) {
         Account account = accountAt(change).charged(wasGiven ? valueBytes : 0);
+        Map<BitSet, Account> ofRow = Objects.requireNonNullElseGet(accounts.remove(change.row()), HashMap::new);
         if (valueBytes <= BYTES_PER_UPDATE && account.debtBytes <= BYTES_PER_UPDATE) {
-            accounts.remove(id(change));
-            return;
+            ofRow.remove(change.columns());
+        } else {
+            ofRow.put(change.columns(), new Account(account.debtBytes, account.micros, valueBytes));
         }
-        accounts.putLast(id(change), new Account(account.debtBytes, account.micros, valueBytes));
-        if (accounts.size() > MOST_ACCOUNTS) {
+        if (!ofRow.isEmpty()) {
+            accounts.putLast(change.row(), ofRow);
+        }
+        if (accounts.size() > MOST_ROWS) {
             accounts.pollFirstEntry();
         }
     }
 
     private Account accountAt(LackingChange change) {
-        return accounts.getOrDefault(id(change), Account.NEW)
+        return accounts.getOrDefault(change.row(), Map.of())
+                .getOrDefault(change.columns(), Account.NEW)
                 .at(change.transaction().commitMicros());
-    }
-
-    /** An update that sends the large value itself, and lacks only a small one, has another account. */
-    private static long id(LackingChange change) {
-        return RowKeys.hash(change.row(), change.columns().hashCode());
     }
 }

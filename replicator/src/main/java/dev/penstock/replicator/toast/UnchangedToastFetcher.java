@@ -59,6 +59,9 @@ public final class UnchangedToastFetcher {
     /** By oid, the announced columns that nobody can miss, because they are dropped or no longer published. */
     private final Map<Integer, Set<Integer>> retired = new HashMap<>();
 
+    /** By oid, the columns by which the budgets know the rows of a table. */
+    private final Map<Integer, List<Integer>> budgetKeys = new HashMap<>();
+
     /** What was found for the present change, while the stream has not reached its writers. */
     private @Nullable ReselectedRows unproven;
 
@@ -67,6 +70,17 @@ public final class UnchangedToastFetcher {
         this.session = session;
         this.ahead = ahead;
         this.commits = new VisibleCommits(session);
+        ahead.onChange(this::forgetReplacedSizes);
+    }
+
+    /** A value that a change sends may be far smaller than the one that was read last. */
+    private void forgetReplacedSizes(RowChange change) {
+        List<Integer> key = budgets.isEmpty() ? null : budgetKeys.get(change.relation());
+        if (key != null) {
+            budgets.forgetSizes(
+                    RowKeys.hash(change.relation(), RowKeys.after(change, key)),
+                    column -> column >= change.columnCount() || !change.lacks(column));
+        }
     }
 
     /**
@@ -234,6 +248,7 @@ public final class UnchangedToastFetcher {
             }
         }
         budgets.record(present, bytes, isAffordable && match.isPresent());
+        budgetKeys.put(table.relation().oid(), table.key());
         List<String> lacking = present.columns().stream()
                 .filter(column -> !retiredOf(table).contains(column))
                 .mapToObj(table::columnName)

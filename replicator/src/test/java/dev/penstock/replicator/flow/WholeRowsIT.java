@@ -204,7 +204,8 @@ class WholeRowsIT extends PostgresTestBase {
     @CsvSource({"update t set body = null, update", "delete from t, delete", "update t set id = 2, update"})
     void shouldNameALaterChangeFarAheadThatLeavesNoValueToRead(String later, String action) throws SQLException {
         source.sql(POSTS, "create table other(id int)", "insert into t values (1, 0, big('a'))");
-        commitUnread("for table t, other", "update t set n = 1", "insert into other select generate_series(1, 5000)", later);
+        commitUnread(
+                "for table t, other", "update t set n = 1", "insert into other select generate_series(1, 5000)", later);
 
         start();
 
@@ -416,6 +417,21 @@ class WholeRowsIT extends PostgresTestBase {
 
         assertThat(changes(2)).map(WholeRowsIT::unread).containsExactly(List.of(), List.of("body"));
         awaitCauses(replicator, "x.t has a row that is updated too often for the size of its unchanged values");
+    }
+
+    @Test
+    void shouldReadARowAgainAfterItsLargeValueWasReplacedByASmallOne() throws SQLException {
+        source.sql(
+                POSTS, "insert into t values (1, 0, repeat('-', 10 << 20))", "create publication penstock for table t");
+        start();
+        source.sql("update t set n = 1");
+        changes(1);
+        source.sql("update t set body = big('b')");
+        changes(2);
+
+        source.sql("update t set n = 2");
+
+        assertThat(changes(3)).map(WholeRowsIT::hasBody).containsExactly(true, true, true);
     }
 
     /** Between the two parts are more changes than the source holds in memory. */
