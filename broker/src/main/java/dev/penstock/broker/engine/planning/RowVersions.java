@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.storage.json.UnreadValues;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventSubject;
@@ -7,6 +8,7 @@ import dev.penstock.storage.model.GroupState;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -128,7 +130,12 @@ public final class RowVersions {
         return !KeyChange.isIn(olderBatch, older)
                 && (missing.length == 0
                         || Arrays.equals(
-                                missing, olderBatch.decoded().event(older).unchanged()));
+                                missing, olderBatch.decoded().event(older).unchanged()))
+                && unread(olderBatch, older).containsAll(unread(newerBatch, newer));
+    }
+
+    private static List<String> unread(LogBatch batch, int i) {
+        return UnreadValues.stored(batch.valuesAt(i).unparsed());
     }
 
     private static EventSubject subject(LogBatch batch, int i) {

@@ -104,6 +104,18 @@ final class Notes {
                         .unparsed(json("[],'unread':['body']" + new String(later.written(), StandardCharsets.UTF_8))));
     }
 
+    /** Adds an update of the tenant 7 that lacks its body and names no later change. It changes the key unless the old one is 0. */
+    Notes unread(long id, long oldId) {
+        return add(
+                Action.UPDATE,
+                id,
+                "{'id':" + id + ",'tenant':7}",
+                event -> event.unchanged(json("['body']"))
+                        .oldKeyHash(oldId)
+                        .changes(json(oldId == 0 ? "" : "{'id':" + oldId + "}"))
+                        .unparsed(json("[],'unread':['body']")));
+    }
+
     /** Stores the events so far, in the middle of their transaction. */
     Notes store() {
         transactions.store();

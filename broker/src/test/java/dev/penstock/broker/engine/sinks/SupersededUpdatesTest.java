@@ -195,4 +195,15 @@ class SupersededUpdatesTest {
         assertThat(notes.offsets("uses")).containsExactly(1L);
         assertDead("uses");
     }
+
+    @Test
+    void shouldKeepInModeRowsTheVersionWithAValueThatTheSourceCouldNotReadForTheNext() {
+        for (int i = 0; i < 2; i++) {
+            notes.add(Action.UPDATE, 1, WHOLE, event -> event.unchanged(Notes.json("['body']")));
+        }
+        notes.unread(1, 0).unread(1, 0).commit();
+        notes.create("group", new GroupConfig.Builder().mode(GroupConfig.Mode.ROWS).build());
+
+        assertThat(notes.offsets("group")).containsExactly(1L, 3L);
+    }
 }
