@@ -79,10 +79,10 @@ enum ComparedType {
         };
     }
 
-    /** Returns the type of a member that is a column or lies within one. The attributes of a composite type count as that type. */
+    /** Returns the type of a member that is a column or lies within one. The types of the attributes of a composite type are not known, so they count as JSON. */
     static ColumnType typeOf(Expression.Member member, ColumnType column) {
         ColumnType type = column;
-        for (int i = 1; i < member.path().size() && type.kind() != ColumnType.Kind.COMPOSITE; i++) {
+        for (int i = 1; i < member.path().size(); i++) {
             if (member.path().get(i) instanceof MemberTree.Step.Name(String name)) {
                 type = type.members().stream()
                         .filter(one -> one.name().equals(name))

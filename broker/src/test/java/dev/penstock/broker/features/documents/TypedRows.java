@@ -115,6 +115,7 @@ final class TypedRows {
             "record.int > 5 and record.numeric >= 19.9 and record.float < 0.1 and record.real > 2.5 and record.real < '4.2' and record.big > record.numeric",
             "record.bool and record.bool2 == false and record.mood in ['OPEN', 'PAID'] and record.uuid == '"
                     + TEXTS.get(14) + "'",
+            "record.address.city == 'Berlin' and record.address.floor > 1",
             "record.doc.a.b == 'x' and record.doc.n > 1 and record.doc.tags[0] like 'a%' and 'a' in record.doc.tags",
             "record.timestamptz > '2020-07-01 00:00+02' and record.timestamptz2 < record.timestamptz and record.date == '2020-07-01'",
             "record.timestamp < '2020-07-01 10:00' and record.time >= '09:30' and record.interval != null",
@@ -129,13 +130,15 @@ final class TypedRows {
         postgres.execute(
                 """
                 create extension citext; create domain mail as citext; create type mood as enum ('OPEN', 'PAID', '1.0', '1.00');
+                create type address as (city text, floor int);
                 create collation nocase (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
                 create collation english (provider = icu, locale = 'en'); create publication penstock for all tables;
                 alter database postgres set timezone = '%s'""".formatted(zone),
                 TYPES.stream()
                         .map(type -> "\"%1$s\" %2$s, %1$s2 %2$s, %1$ss %3$s[]"
                                 .formatted(type.column, type.sql, type.sql.replaceAll(" .*", "")))
-                        .collect(Collectors.joining(", ", "create table t (id int primary key, doc jsonb, ", ")"))
+                        .collect(Collectors.joining(
+                                ", ", "create table t (id int primary key, doc jsonb, address address, ", ")"))
                         .replace("LANGUAGE", hasLanguage ? "collate english" : ""),
                 IntStream.range(0, 230)
                         .mapToObj(TypedRows::row)
@@ -166,7 +169,7 @@ final class TypedRows {
                                     Queries.literal(type.values.get(id / count % count)),
                                     type.sql.replaceAll(" .*", ""));
                 })
-                .collect(Collectors.joining(", ", "(" + id + ", null, ", ")"));
+                .collect(Collectors.joining(", ", "(" + id + ", null, null, ", ")"));
     }
 
     private static EventBatch read(SourceConfig source) throws Exception {
