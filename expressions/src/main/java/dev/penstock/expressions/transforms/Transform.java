@@ -70,7 +70,8 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
                         (hasBody() ? "body" : "format")
                                 + ": the source could not read the unchanged value of '"
                                 + column
-                                + "', because a later change had replaced it or its table was unreadable, and the message cannot say so;"
+                                + "', for example because a later change had replaced it, its row was over its budget or its table was unreadable,"
+                                + " and the message cannot say so;"
                                 + " accept missing_large_values to get such messages without the value",
                         true);
             }

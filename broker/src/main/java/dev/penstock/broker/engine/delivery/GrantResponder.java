@@ -196,7 +196,10 @@ final class GrantResponder {
         };
     }
 
-    /** A superseded update is acknowledged, because a discard counts as a failure. That needs a lease in an ordered group. */
+    /**
+     * A superseded update is acknowledged, because the group's past records a discard as a failure. With a visibility timeout of 0 its lease has
+     * ended already, and an ordered group would refuse the acknowledgement. Such a receive therefore discards the update, in any group.
+     */
     private static List<Command> ofSuperseded(Grant grant, List<MessageReader.Read> events, boolean isLeased) {
         int id = grant.group.id();
         long generation = grant.group.generation();

@@ -121,6 +121,15 @@ class SupersededUpdatesTest {
     }
 
     @Test
+    void shouldNameTheBudgetAmongTheCausesOfADeadLetter() {
+        notes.unread(1, 0).commit();
+        notes.create("group", rows(""));
+
+        assertThat(notes.offsets("group")).isEmpty();
+        assertThat(notes.deadLetters("group")).singleElement().asString().contains("over its budget", "without the value");
+    }
+
+    @Test
     void shouldNotWaitForAChangeThatTheSourceHasPassed() {
         notes.superseded(1, Action.UPDATE, 1).commit().commit();
         notes.create("group", rows(OF_TENANT));
