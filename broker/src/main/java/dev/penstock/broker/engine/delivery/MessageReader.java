@@ -8,6 +8,7 @@ import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.events.RecentEvents;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.ResponseForm;
+import dev.penstock.broker.engine.events.SearchHints;
 import dev.penstock.broker.engine.events.SharedMetadata;
 import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.BatchCache;
@@ -44,6 +45,7 @@ final class MessageReader {
     private final BatchCache batches;
     private final StoredTransforms transforms = new StoredTransforms();
     private final RecentEvents recent = new RecentEvents();
+    private final SearchHints hints = new SearchHints();
 
     MessageReader(AppliedState state, BatchCache batches) {
         this.state = state;
@@ -109,7 +111,7 @@ final class MessageReader {
             long bytes = 0;
             SharedMetadata shared = null;
             BatchCache.Walk walk = batches.walk(view, group);
-            LaterChanges later = new LaterChanges(view, batches, group, filter);
+            LaterChanges later = new LaterChanges(view, batches, group, filter, hints);
             Set<Long> waitingKeys = new HashSet<>();
             for (long offset : offsets) {
                 if (runs.form() != ResponseForm.PLAIN && !runs.continuesAt(events.size())) {

@@ -29,7 +29,7 @@ public final class LaterChanges {
     /** A later change that is not stored yet is looked for again after this time. */
     public static final long WAIT_MILLIS = 200;
 
-    /** One search reads this much of the later transaction, which is some 100,000 ordinary rows. */
+    /** One search reads this much of the later transaction, which is some 3,200 rows with a value of 10 kB. */
     private static final long BUDGET_BYTES = 32 << 20;
 
     /** What the index of a batch takes for each event, about. */
@@ -48,14 +48,13 @@ public final class LaterChanges {
     private final BatchCache batches;
     private final GroupState group;
     private final GroupFilter filter;
+    private final SearchHints hints;
 
     /** The offset of the first event of each later transaction. */
     private final Map<SourcePosition, Long> starts = new HashMap<>();
 
-    /** Two transactions that change the same rows mostly do so in the same order, so a search begins where the last one has succeeded. */
-    private final Map<SourcePosition, Long> lastFound = new HashMap<>();
-
-    public LaterChanges(MachineView view, BatchCache batches, GroupState group, GroupFilter filter) {
+    public LaterChanges(MachineView view, BatchCache batches, GroupState group, GroupFilter filter, SearchHints hints) {
+        this.hints = hints;
         this.view = view;
         this.batches = batches;
         this.group = group;
@@ -114,8 +113,14 @@ public final class LaterChanges {
 
         Verdict in(StreamState stream) {
             long start = Math.max(update.offset() + 1, start(stream));
-            long guess = lastFound.getOrDefault(transaction, start);
-            return guess > start && from(stream, guess) == Verdict.PASS_OVER ? Verdict.PASS_OVER : from(stream, start);
+            long guess = hints.startFor(hintKey(stream), update.offset());
+            return (guess > start ? from(stream, guess) : Optional.<Verdict>empty())
+                    .or(() -> from(stream, start))
+                    .orElse(Verdict.DEAD_LETTER);
+        }
+
+        private SearchHints.Key hintKey(StreamState stream) {
+            return new SearchHints.Key(group.id(), stream.id(), transaction);
         }
 
         private long start(StreamState stream) {
@@ -128,28 +133,29 @@ public final class LaterChanges {
                     : lookup.getAsLong();
         }
 
-        private Verdict from(StreamState stream, long start) {
+        /** Returns nothing if the later change is not found from this offset on, and is not worth waiting for. */
+        private Optional<Verdict> from(StreamState stream, long start) {
             long next = start;
             for (long spent = 0; next < Math.min(end, stream.end()); ) {
                 LogBatch batch = spent < BUDGET_BYTES
                         ? batches.at(view, stream.id(), next).orElse(null)
                         : null;
                 if (batch == null) {
-                    return Verdict.DEAD_LETTER;
+                    return Optional.empty();
                 }
                 for (; next < Math.min(end, batch.endOffset()); next++) {
                     int i = (int) (next - batch.baseOffset());
                     if (!isInTransaction(batch, i)) {
-                        return Verdict.DEAD_LETTER;
+                        return Optional.empty();
                     }
                     if (isNamed(batch, i)) {
-                        lastFound.put(transaction, next);
-                        return isSelected(batch, i) ? Verdict.PASS_OVER : Verdict.DEAD_LETTER;
+                        hints.found(hintKey(stream), update.offset(), next);
+                        return Optional.of(isSelected(batch, i) ? Verdict.PASS_OVER : Verdict.DEAD_LETTER);
                     }
                 }
                 spent += batch.columns().unpackedBytes() + (long) INDEX_BYTES * batch.size();
             }
-            return next < end && mayGrow(stream) ? Verdict.WAIT : Verdict.DEAD_LETTER;
+            return next < end && mayGrow(stream) ? Optional.of(Verdict.WAIT) : Optional.empty();
         }
 
         private boolean isInTransaction(LogBatch batch, int i) {

@@ -147,8 +147,12 @@ final class Notes {
 
     /** Receives and acknowledges what is available. */
     List<RenderedEvent> take(String group) {
+        return take(group, 100);
+    }
+
+    List<RenderedEvent> take(String group, int max) {
         CompletableFuture<ReceiveResult> response =
-                groups.receive(new ReceiveRequest(group, 100, 0, OptionalLong.empty(), 1 << 20));
+                groups.receive(new ReceiveRequest(group, max, 0, OptionalLong.empty(), 1 << 20));
         stepped.pass(1_000);
         List<DeliveredMessage> messages = response.join().deliveries();
         if (!messages.isEmpty()) {

@@ -89,6 +89,26 @@ class SupersededUpdatesTest {
     }
 
     @Test
+    void shouldGoOnSearchingALargeTransactionWhereTheLastReceiveHasSucceeded() {
+        notes.superseded(1, Action.UPDATE, 1).superseded(2, Action.UPDATE, 1).commit();
+        String filler = "{'id':9,'body':'" + "x".repeat(1 << 20) + "'}";
+        for (int id = 1; id <= 2; id++) {
+            for (int i = 0; i < 20; i++) {
+                notes.add(Action.INSERT, 9, filler).store();
+            }
+            notes.add(Action.UPDATE, id, WHOLE).store();
+        }
+        notes.commit();
+        notes.create("group", rows(new GroupConfig.Builder().actions(List.of("update")).where(OF_TENANT)));
+
+        notes.take("group", 1);
+        notes.take("group", 1);
+
+        assertDead("group");
+        assertThat(notes.stepped.group("group").readPosition()).isGreaterThan(1);
+    }
+
+    @Test
     void shouldWaitUncountedUntilTheLaterChangeIsStored() {
         notes.superseded(1, Action.UPDATE, 1)
                 .add(Action.INSERT, 2, "{'id':2}")

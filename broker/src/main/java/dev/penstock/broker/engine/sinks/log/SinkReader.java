@@ -5,6 +5,7 @@ import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.engine.events.SearchHints;
 import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
@@ -39,6 +40,7 @@ public final class SinkReader {
     private final GroupFilter filter;
     private final Writing writing;
     private final StoredTransforms transforms = new StoredTransforms();
+    private final SearchHints hints = new SearchHints();
 
     private @Nullable LogScan scan;
     private @Nullable RedriveScan redrives;
@@ -100,7 +102,7 @@ public final class SinkReader {
                         && (writing.isCopy()
                                 || removals.isUndecided(event.batch(), event.index())
                                 || renderer.lacksValue(event));
-        LaterChanges later = new LaterChanges(view, log.batches(), group, filter);
+        LaterChanges later = new LaterChanges(view, log.batches(), group, filter, hints);
         return event -> LaterChanges.namedBy(event.batch(), event.index())
                 .filter(_ -> needsValue.test(event)
                         && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
