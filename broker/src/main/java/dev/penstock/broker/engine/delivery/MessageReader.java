@@ -111,7 +111,7 @@ final class MessageReader {
             long bytes = 0;
             SharedMetadata shared = null;
             BatchCache.Walk walk = batches.walk(view, group);
-            LaterChanges later = new LaterChanges(view, batches, group, filter, hints);
+            LaterChanges later = new LaterChanges(state, view, batches, group, filter, hints);
             Set<Long> waitingKeys = new HashSet<>();
             for (long offset : offsets) {
                 if (runs.form() != ResponseForm.PLAIN && !runs.continuesAt(events.size())) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
@@ -18,6 +19,7 @@ import dev.penstock.storage.model.TableVersion;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,6 +30,9 @@ public final class LaterChanges {
 
     /** A later change that is not stored yet is looked for again after this time. */
     public static final long WAIT_MILLIS = 200;
+
+    /** No update waits beyond this age, because its source may stand still, perhaps even for the disk space that the update holds. */
+    private static final long MAX_WAIT_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
     /** One search reads this much of the later transaction, which is some 3,200 rows with a value of 10 kB. */
     private static final long BUDGET_BYTES = 32 << 20;
@@ -44,6 +49,7 @@ public final class LaterChanges {
         DEAD_LETTER
     }
 
+    private final AppliedState state;
     private final MachineView view;
     private final BatchCache batches;
     private final GroupState group;
@@ -53,12 +59,19 @@ public final class LaterChanges {
     /** The offset of the first event of each later transaction. */
     private final Map<SourcePosition, Long> starts = new HashMap<>();
 
-    public LaterChanges(MachineView view, BatchCache batches, GroupState group, GroupFilter filter, SearchHints hints) {
-        this.hints = hints;
+    public LaterChanges(
+            AppliedState state,
+            MachineView view,
+            BatchCache batches,
+            GroupState group,
+            GroupFilter filter,
+            SearchHints hints) {
+        this.state = state;
         this.view = view;
         this.batches = batches;
         this.group = group;
         this.filter = filter;
+        this.hints = hints;
     }
 
     /** Returns the later change that an event names. It decodes only the batch of an update. */
@@ -155,7 +168,7 @@ public final class LaterChanges {
                 }
                 spent += batch.columns().unpackedBytes() + (long) INDEX_BYTES * batch.size();
             }
-            return next < end && mayGrow(stream) ? Optional.of(Verdict.WAIT) : Optional.empty();
+            return next < end && isRecent() && mayGrow(stream) ? Optional.of(Verdict.WAIT) : Optional.empty();
         }
 
         private boolean isInTransaction(LogBatch batch, int i) {
@@ -184,6 +197,10 @@ public final class LaterChanges {
                     && filter.evaluate(batch, i).verdict() == FilterResult.Verdict.MATCHES;
         }
 
+        private boolean isRecent() {
+            return state.logTimeMillis() - update.batch().stampMillis() < MAX_WAIT_MILLIS;
+        }
+
         /** Returns whether the stream may still get events of the later transaction. After a gap it does not. */
         private boolean mayGrow(StreamState stream) {
             return view.isFilling(stream)
@@ -191,7 +208,14 @@ public final class LaterChanges {
                             .filter(source -> source.phase() == SourceState.Phase.READY
                                     && source.epoch() == transaction.epoch()
                                     && !source.bound().isAfter(later.commitLsn()))
+                            .filter(source -> !isRemoved(source.name()))
                             .isPresent();
         }
+    }
+
+    /** The state of a removed source stays with its stream. */
+    private boolean isRemoved(String source) {
+        return !state.isConfigured(source)
+                && view.addedSources().stream().noneMatch(added -> added.name().equals(source));
     }
 }

@@ -25,6 +25,8 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
@@ -78,6 +80,16 @@ final class Notes {
                 List.of(),
                 origin);
         submit(new VersionCommand.AppendVersions(1, SourcePosition.ORIGIN, List.of(version), new byte[0]));
+    }
+
+    /** Makes the stream's source one that an operator has added, and can remove. */
+    void addSource() {
+        try (MachineView view = stepped.log.openView()) {
+            SourceState source = view.source("main").orElseThrow();
+            submit(new Command.PutSource(
+                    "main",
+                    new SourceSetup("postgres://localhost/shop", source.database(), source.slot(), source.publication(), List.of(), "string", "", new byte[0])));
+        }
     }
 
     void submit(Command command) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.expressions.transforms.Transforms;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.ReplayCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
@@ -21,6 +22,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a reader of bare rows does with an update that lacks a large value because of a later change. */
 class SupersededUpdatesTest {
@@ -110,6 +112,7 @@ class SupersededUpdatesTest {
 
     @Test
     void shouldWaitUncountedUntilTheLaterChangeIsStored() {
+        notes.addSource();
         notes.superseded(1, Action.UPDATE, 1)
                 .add(Action.INSERT, 2, "{'id':2}")
                 .add(Action.UPDATE, 1, WHOLE)
@@ -151,11 +154,35 @@ class SupersededUpdatesTest {
 
     @Test
     void shouldNotWaitForAChangeThatTheSourceHasPassed() {
+        notes.addSource();
         notes.superseded(1, Action.UPDATE, 1).commit().commit();
         notes.create("group", rows(OF_TENANT));
 
         assertThat(notes.offsets("group")).isEmpty();
         assertDead("group", 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldStopWaitingWhenTheSourceIsRemovedOrStandsStill(boolean isRemoved) {
+        notes.addSource();
+        notes.superseded(1, Action.UPDATE, 1).commit();
+        notes.create("group", rows(OF_TENANT));
+        notes.sink(rows(OF_TENANT));
+        assertThat(notes.offsets("group")).isEmpty();
+        assertDead("group");
+        assertDead("sink");
+
+        if (isRemoved) {
+            notes.submit(new Command.RemoveSource("main"));
+        } else {
+            notes.stepped.advance(300_000);
+        }
+        notes.stepped.pass(2_000);
+
+        assertThat(notes.offsets("group")).isEmpty();
+        assertDead("group", 0);
+        assertDead("sink", 0);
     }
 
     @Test

@@ -102,7 +102,7 @@ public final class SinkReader {
                         && (writing.isCopy()
                                 || removals.isUndecided(event.batch(), event.index())
                                 || renderer.lacksValue(event));
-        LaterChanges later = new LaterChanges(view, log.batches(), group, filter, hints);
+        LaterChanges later = new LaterChanges(log.state(), view, log.batches(), group, filter, hints);
         return event -> LaterChanges.namedBy(event.batch(), event.index())
                 .filter(_ -> needsValue.test(event)
                         && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
