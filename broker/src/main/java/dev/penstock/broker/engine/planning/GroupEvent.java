@@ -1,6 +1,8 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.UnreadValues;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.TableVersion;
@@ -38,6 +40,17 @@ public record GroupEvent(LogBatch batch, int index, long offset, Optional<DeadLe
     /** Returns an update with these of its unchanged large values. It must have a version. */
     public GroupEvent completedBy(Map<String, JsonSlice> large) {
         return replacedBy(new ChangedRow(batch, index).completedBy(large));
+    }
+
+    /** Returns whether it is an update for which the source has tried in vain to read a large value. */
+    public boolean hasUnreadValues() {
+        return batch.columns().action(index) == Action.UPDATE
+                && !UnreadValues.stored(batch.valuesAt(index).unparsed()).isEmpty();
+    }
+
+    /** Returns the delete of the key that this update has replaced. */
+    public GroupEvent removalOfOldKey() {
+        return replacedBy(new ChangedRow(batch, index).asDelete(_ -> true));
     }
 
     /** Returns the same message with another content. */

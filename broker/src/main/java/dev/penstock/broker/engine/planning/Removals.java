@@ -65,7 +65,7 @@ public final class Removals {
         }
         boolean isUndecided = isUndecided(batch, i);
         if (isUndecided && ofSink) {
-            // A sink gets the value from the source before it writes.
+            // A sink decides when it reads the event, because it may get the value from the source.
             return new FilterResult(FilterResult.Verdict.MATCHES, "", cost);
         }
         if (unmatched.unsent().isPresent()) {
@@ -93,6 +93,19 @@ public final class Removals {
                 && batch.version(i).isPresent()
                 && condition.dependsOnUnchanged(batch.valuesAt(i))
                 && mayPass(batch, i, Action.DELETE);
+    }
+
+    /** Returns the failure that a group gets for an undecided update, and nothing for any other event. */
+    public Optional<FilterResult> failureIfUndecided(LogBatch batch, int i) {
+        if (!isUndecided(batch, i)) {
+            return Optional.empty();
+        }
+        FilterResult result = where.evaluate(batch.valuesAt(i));
+        return switch (result.verdict()) {
+            case MATCHES -> Optional.empty();
+            case FAILED -> Optional.of(result);
+            case DOES_NOT_MATCH -> Optional.of(new FilterResult(FilterResult.Verdict.FAILED, UNDECIDED, result.cost()));
+        };
     }
 
     private boolean mayPass(LogBatch batch, int i, Action action) {

@@ -23,6 +23,7 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.SinkPorts;
+import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a sink the large values that updates leave out. Its filter may need them, and so does a row that enters a filtered copy or replaces a
- * whole value. Only the sink's thread calls it.
+ * whole value. Only a copy gets a value that the source has already tried to read, because that may be newer than its event, and a message stays
+ * as it was sent. Only the sink's thread calls it.
  */
 final class CompletingSink implements Sink {
 
@@ -69,6 +71,7 @@ final class CompletingSink implements Sink {
     private final GroupState group;
     private final Optional<Removals> removals;
     private final SinkPorts ports;
+    private final boolean isCopy;
     private final boolean onlyUndecided;
     private final long maxNanos;
     private final StoredTransforms transforms = new StoredTransforms();
@@ -80,8 +83,10 @@ final class CompletingSink implements Sink {
         this.group = group;
         this.removals = removals;
         this.ports = destinations.ports();
-        this.onlyUndecided =
-                destinations.type(SinkFields.of(group.config()).type()).readsLargeValues();
+        SinkFields fields = SinkFields.of(group.config());
+        SinkType type = destinations.type(fields.type());
+        this.isCopy = type.copyTraits(fields.settings()).isPresent();
+        this.onlyUndecided = type.readsLargeValues();
         this.maxNanos = TimeUnit.MILLISECONDS.toNanos(
                         SinkSettings.TIMEOUT.in(group.config().settings()).orElseThrow())
                 / TIMEOUT_SHARE;
@@ -169,10 +174,11 @@ final class CompletingSink implements Sink {
                             && (showsLack || transforms.of(group).columns().hides())
                     ? stored(event)
                     : null;
-            boolean isUndecided = stored != null
-                    && removals.isPresent()
-                    && removals.get().isUndecided(stored.batch(), stored.index());
-            if (stored == null || (!isUndecided && (!showsLack || onlyUndecided))) {
+            if (stored == null || (!isCopy && stored.hasUnreadValues())) {
+                return event;
+            }
+            boolean isUndecided = removals.isPresent() && removals.get().isUndecided(stored.batch(), stored.index());
+            if (!isUndecided && (!showsLack || onlyUndecided)) {
                 return event;
             }
             Optional<Map<String, JsonSlice>> values =

@@ -10,6 +10,7 @@ import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.settings.SinkLimits;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.VersionCommand;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A table whose events lack values, and its readers, in virtual time. In JSON a single quote stands for a double one. */
 final class Notes {
@@ -88,7 +90,15 @@ final class Notes {
             SourceState source = view.source("main").orElseThrow();
             submit(new Command.PutSource(
                     "main",
-                    new SourceSetup("postgres://localhost/shop", source.database(), source.slot(), source.publication(), List.of(), "string", "", new byte[0])));
+                    new SourceSetup(
+                            "postgres://localhost/shop",
+                            source.database(),
+                            source.slot(),
+                            source.publication(),
+                            List.of(),
+                            "string",
+                            "",
+                            new byte[0])));
         }
     }
 
@@ -107,13 +117,17 @@ final class Notes {
 
     /** Adds an update of the tenant 7 that lacks its body, because of a change in the transaction with this number, counted from 0. */
     Notes superseded(long id, Action by, int transaction) {
+        return superseded(id, by, transaction, _ -> {});
+    }
+
+    Notes superseded(long id, Action by, int transaction, Consumer<ChangeEvent.Builder> details) {
         LaterChange later = new LaterChange(by, new Lsn(0x2000 + 0x100L * transaction));
         return add(
                 Action.UPDATE,
                 id,
                 "{'id':" + id + ",'tenant':7}",
-                event -> event.unchanged(json("['body']"))
-                        .unparsed(json("[],'unread':['body']" + new String(later.written(), StandardCharsets.UTF_8))));
+                event -> details.accept(event.unchanged(json("['body']"))
+                        .unparsed(json("[],'unread':['body']" + new String(later.written(), StandardCharsets.UTF_8)))));
     }
 
     /** Adds an update of the tenant 7 that lacks its body and names no later change. It changes the key unless the old one is 0. */
@@ -197,12 +211,21 @@ final class Notes {
 
     /** Starts the sink {@code sink}, and returns the list to which it adds the offsets that it gets. */
     List<Long> sink(GroupConfig config) {
-        List<Long> sent = new ArrayList<>();
+        return sink(config, /* wholeTransactions= */ true, SinkEvent::offset);
+    }
+
+    <T> List<T> sink(GroupConfig config, boolean wholeTransactions, Function<SinkEvent, T> noted) {
+        List<T> sent = new ArrayList<>();
         ScriptedSinks sinks = new ScriptedSinks(groups);
-        sinks.add("sink", config, SinkLimits.DEFAULT, new Writing(true, true, false, false, 0), (term, batch) -> {
-            batch.events().forEach(event -> sent.add(event.offset()));
-            return Collections.nCopies(batch.events().size(), Outcome.ACCEPTED);
-        });
+        sinks.add(
+                "sink",
+                config,
+                SinkLimits.DEFAULT,
+                new Writing(wholeTransactions, true, false, false, 0),
+                (term, batch) -> {
+                    batch.events().forEach(event -> sent.add(noted.apply(event)));
+                    return Collections.nCopies(batch.events().size(), Outcome.ACCEPTED);
+                });
         stepped.newTask(sinks, () -> 0.5, 100, _ -> stepped.newThread()).start();
         stepped.pass(2_000);
         return sent;

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.sinks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.settings.GroupEnd;
+import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transforms;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.ReplayCommand;
@@ -14,6 +15,8 @@ import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TableVersion;
+import dev.penstock.storage.model.TaggedFields;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -101,7 +104,9 @@ class SupersededUpdatesTest {
             notes.add(Action.UPDATE, id, WHOLE).store();
         }
         notes.commit();
-        notes.create("group", rows(new GroupConfig.Builder().actions(List.of("update")).where(OF_TENANT)));
+        notes.create(
+                "group",
+                rows(new GroupConfig.Builder().actions(List.of("update")).where(OF_TENANT)));
 
         notes.take("group", 1);
         notes.take("group", 1);
@@ -149,7 +154,10 @@ class SupersededUpdatesTest {
         notes.create("group", rows(""));
 
         assertThat(notes.offsets("group")).isEmpty();
-        assertThat(notes.deadLetters("group")).singleElement().asString().contains("over its budget", "without the value");
+        assertThat(notes.deadLetters("group"))
+                .singleElement()
+                .asString()
+                .contains("over its budget", "without the value");
     }
 
     @Test
@@ -258,8 +266,43 @@ class SupersededUpdatesTest {
             notes.add(Action.UPDATE, 1, WHOLE, event -> event.unchanged(Notes.json("['body']")));
         }
         notes.unread(1, 0).unread(1, 0).commit();
-        notes.create("group", new GroupConfig.Builder().mode(GroupConfig.Mode.ROWS).build());
+        notes.create(
+                "group", new GroupConfig.Builder().mode(GroupConfig.Mode.ROWS).build());
 
         assertThat(notes.offsets("group")).containsExactly(1L, 3L);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            row    | record.tenant == 7   | transform_failed
+            row    | ''                   | transform_failed
+            native | record.body == 'new' | filter_failed
+            """)
+    void shouldRemoveTheOldKeyOfAnUpdateThatASinkCannotSend(String format, String where, String reason) {
+        notes.unread(1, 0).unread(3, 2).commit();
+        notes.superseded(5, Action.UPDATE, 2, event -> event.oldKeyHash(4).changes(Notes.json("{'id':4}")))
+                .commit();
+        notes.add(Action.UPDATE, 5, "{'id':5,'tenant':7,'body':'new'}").commit();
+        GroupConfig shaped = Transforms.in(
+                new GroupConfig.Builder()
+                        .actions(List.of("update", "delete"))
+                        .where(where)
+                        .build(),
+                "{'format':'" + format + "'}");
+
+        TaggedFields ofSink =
+                Notes.setting(GroupSettings.REMOVE_UNMATCHED, "true").with(GroupConfig.SINK_TAG, Notes.json("kafka"));
+
+        List<String> sent = notes.sink(
+                shaped.withSettings(shaped.settings().changedBy(ofSink)),
+                /* wholeTransactions= */ false,
+                event -> event.action().word() + " " + new String(event.key(), StandardCharsets.UTF_8));
+        notes.stepped.pass(2_000);
+
+        assertThat(sent).containsExactly("delete {\"id\":2}", "delete {\"id\":4}", "update {\"id\":5}");
+        assertThat(notes.deadLetters("sink"))
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("0 " + reason),
+                        second -> assertThat(second).startsWith("1 " + reason));
     }
 }

@@ -4,8 +4,10 @@ import dev.penstock.broker.engine.events.LaterChanges;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.KeyChange;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.RowVersions;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupConfig;
@@ -44,6 +46,9 @@ final class LogScan {
     private final BatchCache batches;
     private final GroupFilter filter;
     private final boolean wholeTransactions;
+    /** Whether an update that is not sent must still remove its old key. A sink of whole transactions cannot write half of an event. */
+    private final boolean removesOldKeys;
+
     private final List<SelectedEvent> selectedEvents = new ArrayList<>();
     private final Set<Long> skippedEvents = new HashSet<>();
     private final Set<Transaction> skippedTransactions = new HashSet<>();
@@ -68,6 +73,7 @@ final class LogScan {
         this.batches = batches;
         this.filter = filter;
         this.wholeTransactions = writing.wholeTransactions();
+        this.removesOldKeys = !wholeTransactions && RemovalField.isOn(group.config());
         this.leftovers = new Leftovers(view, group);
         long earliest = view.stream(group.streamId()).orElseThrow().earliest();
         this.scanned = Math.max(Math.max(readPlan.from(), earliest), view.lowWatermark(group));
@@ -99,7 +105,7 @@ final class LogScan {
      * must carry the end of that transaction if no other follows.
      *
      * @param nowMillis log time
-     * @param incomplete has a verdict for an update whose message would hide that it lacks a value
+     * @param incomplete has a verdict for an update that cannot be sent because it lacks a value
      */
     List<SelectedEvent> next(
             MachineView view,
@@ -168,6 +174,9 @@ final class LogScan {
             if (verdict == LaterChanges.Verdict.WAIT) {
                 delayMillis = LaterChanges.WAIT_MILLIS;
                 return;
+            }
+            if (verdict != null && removesOldKeys && KeyChange.isIn(batch, i)) {
+                selectedEvents.add(new SelectedEvent(scanned, 0, /* ends= */ true, /* isOldKey= */ true));
             }
             if (verdict != LaterChanges.Verdict.PASS_OVER) {
                 open = wholeTransactions && !standsAlone(batch, i) ? new Transaction(batch, i) : null;

@@ -11,7 +11,6 @@ import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.KeyChange;
 import dev.penstock.broker.engine.planning.MessageVerdicts;
-import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.transforms.TransformFailed;
 import dev.penstock.sinks.Sequence;
@@ -86,32 +85,43 @@ public final class SinkReader {
                 rendered.events, messages, sequence, current.take(messages.length), List.of(), rendered.unfit));
     }
 
-    /** An update that becomes a dead letter is selected like any other, and fails when it is rendered. */
+    /**
+     * An update that becomes a dead letter is selected like any other, and fails when it is rendered. A copy reads the missing values instead, but
+     * a filtered one passes over what it can, because the present value may be that of a row outside its filter.
+     */
     private Function<GroupEvent, Optional<LaterChanges.Verdict>> incomplete(MachineView view, GroupState group) {
-        Removals removals =
-                writing.readsLargeValues() ? null : filter.removals().orElse(null);
-        if (removals == null && (!isFinal() || !transforms.of(group).isShaped())) {
+        boolean removes = filter.removals().isPresent();
+        if (writing.isCopy()
+                ? !removes || writing.readsLargeValues()
+                : !removes && !transforms.of(group).isShaped()) {
             return _ -> Optional.empty();
         }
-        EventRenderer renderer = EventRenderer.forGroup(view, group, transforms, /* isFinal= */ true);
-        // The source has another value by now, which may be that of a row outside the filter. A change of the key must
-        // remove the old one.
-        Predicate<GroupEvent> needsValue = removals == null
-                ? renderer::lacksValue
-                : event -> !KeyChange.isIn(event.batch(), event.index())
-                        && (writing.isCopy()
-                                || removals.isUndecided(event.batch(), event.index())
-                                || renderer.lacksValue(event));
+        EventRenderer renderer = renderer(view, group);
+        Predicate<GroupEvent> needsValue = writing.isCopy()
+                ? event -> !KeyChange.isIn(event.batch(), event.index())
+                : event -> undecided(event).isPresent() || renderer.lacksValue(event);
         LaterChanges later = new LaterChanges(log.state(), view, log.batches(), group, filter, hints);
-        return event -> LaterChanges.namedBy(event.batch(), event.index())
-                .filter(_ -> needsValue.test(event)
-                        && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
-                .map(_ -> later.of(event, /* isReplayed= */ false));
+        return event -> event.hasUnreadValues()
+                        && needsValue.test(event)
+                        && filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES
+                ? Optional.of(later.of(event, /* isReplayed= */ false))
+                : Optional.empty();
     }
 
-    /** A copy, and a sink that removes unmatched rows, read the missing values again. */
-    private boolean isFinal() {
-        return !writing.isCopy() && filter.removals().isEmpty();
+    /** Only a copy reads again what the source has tried to read, because only there a later change corrects a value that is too new. */
+    private EventRenderer renderer(MachineView view, GroupState group) {
+        return EventRenderer.forGroup(view, group, transforms, /* isFinal= */ !writing.isCopy());
+    }
+
+    /** Returns the failure of a filter that needs a value which this sink will not read again. */
+    private Optional<FilterResult> undecided(GroupEvent event) {
+        return filter.removals()
+                .filter(_ -> !writing.isCopy() && event.hasUnreadValues())
+                .flatMap(removals -> removals.failureIfUndecided(event.batch(), event.index()));
+    }
+
+    private FilterResult verdict(MachineView view, GroupState group, GroupEvent event) {
+        return undecided(event).orElseGet(() -> MessageVerdicts.of(view, group, filter, event));
     }
 
     private ReadResult readRedriven(MachineView view, GroupState group, ReadPlan readPlan, Allowance allowance) {
@@ -204,7 +214,7 @@ public final class SinkReader {
                                 .sum())) {
             return Rendered.NOTHING;
         }
-        EventRenderer renderer = EventRenderer.forGroup(view, group, transforms, isFinal());
+        EventRenderer renderer = renderer(view, group);
         List<SinkEvent> events = new ArrayList<>(selectedEvents.size());
         long valueBytes = 0;
         long size = 0;
@@ -212,15 +222,15 @@ public final class SinkReader {
         try {
             for (SelectedEvent selected : selectedEvents) {
                 stored = event(view, group, selected.message(), stored);
-                FilterResult result = MessageVerdicts.of(view, group, filter, stored);
-                if (result.verdict() == FilterResult.Verdict.FAILED) {
+                FilterResult result = verdict(view, group, stored);
+                if (!selected.isOldKey() && result.verdict() == FilterResult.Verdict.FAILED) {
                     if (whole(selectedEvents, events.size()) > 0) {
                         break;
                     }
                     filterFailures.count(planned, result.unsent());
                     return unfit(view, group, selected.message(), DeadLetter.FILTER_FAILED, result.reason(), false);
                 }
-                RenderedEvent rendered = renderer.render(stored);
+                RenderedEvent rendered = renderer.render(selected.isOldKey() ? stored.removalOfOldKey() : stored);
                 SinkEvent event = sinkEvent(rendered);
                 long more = Math.max(0, rendered.bytes() - EventRenderer.ENVELOPE_BYTES);
                 size += allowance.size(event);

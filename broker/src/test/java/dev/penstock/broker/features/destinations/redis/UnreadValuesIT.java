@@ -104,4 +104,31 @@ class UnreadValuesIT {
                     .isEmpty();
         }
     }
+
+    @Test
+    void shouldSendTheMarkInPlaceOfThePresentValueIfNoLaterChangeIsNamed(
+            InProcessCluster cluster, @TempDir Path directory) throws Exception {
+        try (QueueProcess server = QueueProcess.redis(directory, FreePorts.one(), "appendonly no");
+                Jedis redis = new Jedis("127.0.0.1", server.port(), 60_000)) {
+            cluster.postgres().execute("""
+                    create table rewritten (id int primary key, tenant int, title text, body text); alter table rewritten alter body set storage external;
+                    grant select on rewritten to %s; alter publication penstock add table rewritten""".formatted(TestCluster.ROLE));
+            create(
+                    cluster,
+                    server.port(),
+                    "marked",
+                    "'filter':{'tables':['public.rewritten'],'where':'record.tenant == 1'},'remove_unmatched':true");
+
+            cluster.postgres()
+                    .execute(
+                            "insert into rewritten values (1, 1, 'first', repeat('mine', 1000))",
+                            "update rewritten set title = 'last'; alter table rewritten alter body type text using repeat('theirs', 1000)");
+
+            await().atMost(TestCluster.TIMEOUT)
+                    .until(() -> redis.xrange("marked", "-", "+").toString().contains("last"));
+            assertThat(redis.xrange("marked", "-", "+").toString())
+                    .contains("unread")
+                    .doesNotContain("theirs");
+        }
+    }
 }
