@@ -10074,7 +10074,7 @@ components:
           enum:
           - full
           - key
-          description: "Whether Postgres has sent the whole old row of an update, or only its replica identity. It is present only if the row is in a partition with another replica identity than the table under whose name it is published."
+          description: "Whether Postgres has sent the whole old row of an update, or only its replica identity. Only an update of a partition that is published under the name of its root has it, and only if the partition or the root has REPLICA IDENTITY FULL."
         context:
           type: object
           additionalProperties: true

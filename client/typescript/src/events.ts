@@ -56,7 +56,7 @@ export interface Metadata {
     unread?: string[];
     /** The later change of the row because of which the event lacks these values. */
     superseded_by?: {action: 'update' | 'delete' | 'truncate'; commit_lsn: string};
-    /** What Postgres has sent of the old row, if its partition has another replica identity than the table. */
+    /** What Postgres has sent of the old row, if its partition is published under the name of its root. */
     old_row?: 'full' | 'key';
     /** What the application wrote as the context of the transaction, such as who made the change. */
     context?: Row;

@@ -39,7 +39,8 @@ public record ValueRequest(
      * @param writer the transaction or subtransaction that wrote the present version of the row, or 0 if the role may not ask for it
      * @param values texts as the stream writes them, by the index of their column. It lacks a value that is null or too large for an event,
      *     and that of a column which is not published with its announced type any more.
-     * @param readBytes the size of the texts that Postgres has made, also of those that it has not sent
+     * @param readBytes the size of the texts that Postgres has made, also of those that it has not sent. It is 0 only if the row is missing or its
+     *     values are null.
      */
     public record Found(int writer, Map<Integer, byte[]> values, long readBytes) {
         public static final Found NOTHING = new Found(0, Map.of(), 0);

@@ -289,7 +289,7 @@ class SetUpIT extends PostgresTestBase {
         boolean published = !source.ask("select 1 from pg_publication").isEmpty();
         if (!published) {
             assertThatThrownBy(() -> replicator.acceptGap().get(40, TimeUnit.SECONDS))
-                    .hasMessageContaining("CREATE PUBLICATION \"penstock\"");
+                    .hasMessageContaining("publication 'penstock' does not exist: create it");
             source.sql("create publication penstock for table t");
         }
         boolean foreign = source.ask("select plugin from pg_replication_slots where slot_name = '" + source.slot + "'")

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What Postgres has sent of the row before an update. The table's version tells that, unless the row is in a partition with another replica
- * identity than the root under whose name it is published. Only then the event has the member {@code old_row} in its metadata.
+ * What Postgres has sent of the row before an update. The table's version tells that, unless the row is in a partition that is published
+ * under the name of its root. If one of the two has REPLICA IDENTITY FULL, the event has the member {@code old_row} in its metadata.
  */
 public enum OldRow {
     /** The event names all columns that the update has changed. */

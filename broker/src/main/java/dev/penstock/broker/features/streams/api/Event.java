@@ -76,7 +76,7 @@ public record Event(
             Optional<SupersedingChange> supersededBy,
 
             @Doc(
-                    "Whether Postgres has sent the whole old row of an update, or only its replica identity. It is present only if the row is in a partition with another replica identity than the table under whose name it is published.")
+                    "Whether Postgres has sent the whole old row of an update, or only its replica identity. Only an update of a partition that is published under the name of its root has it, and only if the partition or the root has REPLICA IDENTITY FULL.")
             @Words({"full", "key"})
             Optional<String> oldRow,
 
