@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param jdbcUrl {@code jdbc:postgresql://host:port/database?…}, without user and password
  * @param password read again for each connection, so that a rotated password takes effect
  * @param publication created from {@code tables} if it is missing at the first start
- * @param tables names and patterns for a publication that Penstock creates; may be empty if the publication exists
+ * @param tables names and patterns of the tables that the source stores, from which a missing publication is created; empty for a whole publication that exists
  * @param clusterId part of application_name, with the term: only a higher term terminates a predecessor
  * @param adoptsSlot true if a new source may take over an unused slot of this name that it did not create
  * @param capture asked again for each use, because it learns the new names of tables

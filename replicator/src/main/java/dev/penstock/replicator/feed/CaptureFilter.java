@@ -8,12 +8,16 @@ import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,11 +35,26 @@ public final class CaptureFilter {
     private final TableFilter oldValues;
     private final Map<TableName, List<ExcludedColumn>> excluded;
 
-    /** By oid, each name that a table or one of its ancestors has had in the stream. */
-    private final Map<Integer, Set<TableName>> formerNames = new HashMap<>();
+    /** By oid in the newest catalog, each name that a table or one of its ancestors has had in the stream. */
+    private final Map<Integer, Set<TableName>> namesByOid = new HashMap<>();
+    /** The same by each name that a table has had, because a dump and restore or a copy of a table keeps only its name. */
+    private final Map<TableName, Set<TableName>> namesByName = new HashMap<>();
 
-    /** The ancestors of each partition that the stream has had, with the names of its columns. */
-    private final Set<Map.Entry<List<TableVersion.Ancestor>, Set<String>>> families = new HashSet<>();
+    private final Set<Family> families = new HashSet<>();
+
+    /**
+     * The ancestors and the columns of a partition that the stream has had.
+     *
+     * @param parent its oid; 0 if that is from an earlier catalog
+     */
+    private record Family(int parent, List<TableName> ancestors, Set<String> columns) {}
+
+    /**
+     * A table of which another one may have been a partition.
+     *
+     * @param appended the columns that the parent must have gained since the stream had a partition of it
+     */
+    public record PossibleParent(int oid, Set<TableName> names, List<String> appended) {}
 
     /** @param named the tables of the source's setup. A source without any stores its whole publication. */
     public CaptureFilter(List<String> named, SourceDefinition definition, StreamTables versions) {
@@ -48,24 +67,50 @@ public final class CaptureFilter {
         this.tables = new TableFilter(names);
         this.oldValues = new TableFilter(definition.oldValues());
         this.excluded = definition.excluded().stream().collect(Collectors.groupingBy(ExcludedColumn::table));
+        remember(versions.all().stream()
+                .map(StreamTables.Stored::version)
+                .filter(version -> !version.isDerived())
+                .toList());
+    }
+
+    private void remember(List<TableVersion> versions) {
         Map<Integer, Set<TableName>> byId = new HashMap<>();
-        for (StreamTables.Stored stored : versions.all()) {
-            TableVersion version = stored.version();
-            if (!version.isDerived()) {
-                Set<TableName> ofTable = byId.computeIfAbsent(version.tableId(), _ -> new HashSet<>());
-                ofTable.add(version.name());
-                version.ancestors().forEach(ancestor -> ofTable.add(ancestor.name()));
-                formerNames.put(version.origin().oid(), ofTable);
-                if (!version.ancestors().isEmpty()) {
-                    families.add(Map.entry(
-                            version.ancestors(),
-                            version.columns().stream().map(TableColumn::name).collect(Collectors.toSet())));
-                }
-                version.ancestors()
-                        .forEach(ancestor -> formerNames
-                                .computeIfAbsent(ancestor.oid(), _ -> new HashSet<>())
-                                .add(ancestor.name()));
+        Map<Map.Entry<Long, Integer>, Set<TableName>> ofAncestors = new HashMap<>();
+        for (TableVersion version : versions) {
+            Set<TableName> ofTable = byId.computeIfAbsent(version.tableId(), _ -> new HashSet<>());
+            ofTable.add(version.name());
+            for (TableVersion.Ancestor ancestor : version.ancestors()) {
+                ofTable.add(ancestor.name());
+                ofAncestors
+                        .computeIfAbsent(Map.entry(version.origin().catalog(), ancestor.oid()), _ -> new HashSet<>())
+                        .add(ancestor.name());
             }
+        }
+        long catalog = versions.isEmpty() ? 0 : versions.getLast().origin().catalog();
+        for (TableVersion version : versions) {
+            boolean isPresent = version.origin().catalog() == catalog;
+            link(
+                    isPresent ? version.origin().oid() : 0,
+                    version.name(),
+                    byId.getOrDefault(version.tableId(), Set.of()));
+            if (!version.ancestors().isEmpty()) {
+                families.add(new Family(
+                        isPresent ? version.ancestors().getFirst().oid() : 0,
+                        version.ancestors().stream()
+                                .map(TableVersion.Ancestor::name)
+                                .toList(),
+                        version.columns().stream().map(TableColumn::name).collect(Collectors.toSet())));
+            }
+        }
+        ofAncestors.forEach((place, all) ->
+                all.forEach(name -> link(place.getKey() == catalog ? place.getValue() : 0, name, all)));
+    }
+
+    /** @param oid 0 if the table is known only by its name */
+    private void link(int oid, TableName name, Set<TableName> all) {
+        namesByName.computeIfAbsent(name, _ -> new HashSet<>()).addAll(all);
+        if (oid != 0) {
+            namesByOid.computeIfAbsent(oid, _ -> new HashSet<>()).addAll(all);
         }
     }
 
@@ -85,10 +130,23 @@ public final class CaptureFilter {
 
     /** Returns the names by which the definition can mean a table. */
     public Set<TableName> namesOf(int oid, TableName name, List<TableVersion.Ancestor> ancestors) {
-        return Stream.concat(Stream.of(new TableVersion.Ancestor(oid, name)), ancestors.stream())
+        return withFormerNames(Stream.concat(Stream.of(new TableVersion.Ancestor(oid, name)), ancestors.stream())
                 .flatMap(one ->
-                        Stream.concat(Stream.of(one.name()), formerNames.getOrDefault(one.oid(), Set.of()).stream()))
-                .collect(Collectors.toSet());
+                        Stream.concat(Stream.of(one.name()), namesByOid.getOrDefault(one.oid(), Set.of()).stream()))
+                .toList());
+    }
+
+    /** A table can have been replaced more than once, so each name that is found is looked up in turn. */
+    private Set<TableName> withFormerNames(List<TableName> present) {
+        Set<TableName> all = new HashSet<>();
+        Deque<TableName> open = new ArrayDeque<>(present);
+        while (!open.isEmpty()) {
+            TableName name = open.remove();
+            if (all.add(name)) {
+                open.addAll(namesByName.getOrDefault(name, Set.of()));
+            }
+        }
+        return all;
     }
 
     public Set<TableName> namesOf(TableShape table) {
@@ -100,37 +158,60 @@ public final class CaptureFilter {
         Set<TableName> all =
                 new HashSet<>(namesOf(announced.oid(), new TableName(announced.schema(), announced.name()), List.of()));
         now.ifPresent(table -> all.addAll(namesOf(table)));
-        boolean isPublished = now.filter(table ->
-                        table.membership().terms() != 0 || table.membership().isUnnamed())
-                .isPresent();
-        if (!isPublished && !formerNames.containsKey(announced.oid())) {
-            all.addAll(rootsWithColumnsOf(announced));
-        }
         return all;
     }
 
-    /** Only its columns tell the root of a partition that was dropped or detached before the source has seen it. */
-    private Set<TableName> rootsWithColumnsOf(Relation relation) {
-        Set<TableName> roots = new HashSet<>();
-        for (Map.Entry<List<TableVersion.Ancestor>, Set<String>> family : families) {
-            TableVersion.Ancestor parent = family.getKey().getFirst();
-            Set<TableName> above = namesOf(parent.oid(), parent.name(), family.getKey());
-            Set<String> columns = relation.columns().stream()
-                    .map(Relation.Column::name)
-                    .collect(Collectors.toCollection(HashSet::new));
-            excludedFrom(above).stream()
-                    .map(ExcludedColumn::column)
-                    .filter(name -> !family.getValue().contains(name))
-                    .forEach(columns::remove);
-            if (columns.equals(family.getValue())) {
-                roots.addAll(above);
-            }
-        }
-        return roots;
+    /** Only its columns tell the parent of a partition that was dropped or detached before the source has seen it. */
+    public List<PossibleParent> possibleParents(Relation announced, Optional<TableShape> now) {
+        boolean isPublished = now.filter(table ->
+                        table.membership().terms() != 0 || table.membership().isUnnamed())
+                .isPresent();
+        return isPublished || namesByOid.containsKey(announced.oid())
+                ? List.of()
+                : families.stream()
+                        .flatMap(family -> asParent(family, announced).stream())
+                        .toList();
+    }
+
+    private Optional<PossibleParent> asParent(Family family, Relation relation) {
+        Set<TableName> above = withFormerNames(family.ancestors);
+        List<String> columns =
+                relation.columns().stream().map(Relation.Column::name).collect(Collectors.toCollection(ArrayList::new));
+        excludedFrom(above).stream()
+                .map(ExcludedColumn::column)
+                .filter(name -> !family.columns.contains(name))
+                .forEach(columns::remove);
+        // A table that was attached can have the columns in another order than its parent.
+        return columns.containsAll(family.columns)
+                ? Optional.of(new PossibleParent(
+                        family.parent,
+                        above,
+                        columns.stream()
+                                .filter(name -> !family.columns.contains(name))
+                                .toList()))
+                : Optional.empty();
+    }
+
+    /** Returns whether the definition excludes a column with one of these names from any table. */
+    public boolean excludesAnyOf(List<Relation.Column> columns) {
+        return definition.excluded().stream()
+                .anyMatch(entry ->
+                        columns.stream().anyMatch(column -> column.name().equals(entry.column())));
     }
 
     public boolean takes(Set<TableName> namesOfTable) {
         return names.isEmpty() || namesOfTable.stream().anyMatch(tables::wants);
+    }
+
+    /** Returns the tables of a view whose changes the source stores, without those for which an ancestor stands. */
+    public List<TableShape> topmost(CatalogView view) {
+        Predicate<TableShape> isStored = table -> view.sends(table) && takes(namesOf(table));
+        return view.tables().values().stream()
+                .filter(isStored)
+                .filter(table -> table.ancestors().stream()
+                        .flatMap(one -> view.table(one.oid()).stream())
+                        .noneMatch(isStored))
+                .toList();
     }
 
     public List<ExcludedColumn> excludedFrom(Set<TableName> namesOfTable) {

@@ -187,9 +187,10 @@ final class ChangeAssembler {
         }
     }
 
-    private void truncate(int oid, long nowNanos) throws SourceFault, MalformedMessageException {
+    private void truncate(int oid, long nowNanos)
+            throws SourceFault, MalformedMessageException, EventTooLargeException {
         boolean isNew = advance(nowNanos);
-        if (captured.skips(oid)) {
+        if (!relations.stores(oid, xid)) {
             return;
         }
         TableRenderer table = relations.table(oid);
@@ -202,8 +203,9 @@ final class ChangeAssembler {
     }
 
     /** A change that the source does not store takes an ordinal too, so that positions do not depend on its definition. */
-    private void row(PgOutputMessage.RowChange change, long nowNanos) throws SourceFault, MalformedMessageException {
-        if (advance(nowNanos) && !captured.skips(change.relation())) {
+    private void row(PgOutputMessage.RowChange change, long nowNanos)
+            throws SourceFault, MalformedMessageException, EventTooLargeException {
+        if (advance(nowNanos) && relations.stores(change.relation(), xid)) {
             add(change, relations.table(change.relation()), nowNanos);
         }
     }

@@ -93,6 +93,16 @@ final class RelationCache {
         }
     }
 
+    /** Returns whether the source stores a change of the table in this transaction. */
+    boolean stores(int oid, int xid) throws SourceFault, EventTooLargeException {
+        Relation outdated = captured.outdated(oid, xid).orElse(null);
+        if (outdated != null) {
+            announce(outdated, xid);
+            lastXid = 0;
+        }
+        return !captured.skips(oid);
+    }
+
     /** Number of announcements: one at the first change of a table, and one after each alteration. */
     long announced() {
         return announced;
@@ -119,7 +129,13 @@ final class RelationCache {
         KeyFacts key = session.keys(relation).orElse(NO_KEY);
         tables.put(
                 relation.oid(),
-                new TableRenderer(relation, key.primaryKey(), key.deferrable(), types, forms, out)
+                new TableRenderer(
+                                relation,
+                                captured.earlierKey(relation.oid()).orElse(key.primaryKey()),
+                                key.deferrable(),
+                                types,
+                                forms,
+                                out)
                         .omittingIf(limit::omitsValues));
         mark(composed, relation, relation.columns().stream().anyMatch(column -> hasAttributes(column.type())));
         mark(partitioned, relation, key.partitioned());

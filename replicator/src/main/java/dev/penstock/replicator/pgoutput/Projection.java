@@ -19,16 +19,19 @@ public final class Projection {
     private final int[] kept;
     private final Optional<String> droppedKey;
 
-    /** @param dropped indexes of columns */
-    public Projection(Relation sent, BitSet dropped) {
+    /**
+     * @param dropped indexes of columns
+     * @param primaryKey indexes of columns that are known to be in it, which Postgres does not send under REPLICA IDENTITY FULL
+     */
+    public Projection(Relation sent, BitSet dropped, BitSet primaryKey) {
         this.sent = sent;
         this.dropped = (BitSet) dropped.clone();
         this.kept = IntStream.range(0, sent.columns().size())
                 .filter(i -> !dropped.get(i))
                 .toArray();
         this.droppedKey = dropped.stream()
+                .filter(i -> primaryKey.get(i) || sent.isKey(sent.columns().get(i)))
                 .mapToObj(sent.columns()::get)
-                .filter(sent::isKey)
                 .map(Relation.Column::name)
                 .findFirst();
     }

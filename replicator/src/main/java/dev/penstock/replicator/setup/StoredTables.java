@@ -8,6 +8,7 @@ import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.inspection.TableListFinder;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -43,15 +44,29 @@ public final class StoredTables {
                                 + " source a publication of its own");
     }
 
-    private static SortedSet<String> names(SourceConfig source, BiPredicate<CatalogView, TableShape> test) {
+    /** Describes the tables of the publication as the source has them. Throws as {@link #of} does. */
+    public static CatalogView published(SourceConfig source) {
         try {
-            CatalogView view = TableListFinder.published(Replicator.settings(source, 0));
-            return view.tables().values().stream()
-                    .filter(table -> test.test(view, table))
-                    .map(table -> table.name().text())
-                    .collect(Collectors.toCollection(TreeSet::new));
+            return TableListFinder.published(Replicator.settings(source, 0));
         } catch (SourceFault fault) {
             throw new NotAccepted(fault.failure());
         }
+    }
+
+    /** Returns the published tables that the source does not name. */
+    public static List<String> unnamed(CatalogView published) {
+        return published.tables().values().stream()
+                .filter(table -> table.membership().isUnnamed() && table.storesRows())
+                .map(table -> table.name().text())
+                .sorted()
+                .toList();
+    }
+
+    private static SortedSet<String> names(SourceConfig source, BiPredicate<CatalogView, TableShape> test) {
+        CatalogView view = published(source);
+        return view.tables().values().stream()
+                .filter(table -> test.test(view, table))
+                .map(table -> table.name().text())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

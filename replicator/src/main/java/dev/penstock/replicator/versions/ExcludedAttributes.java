@@ -45,7 +45,29 @@ record ExcludedAttributes(
             // A column of the key cannot be excluded, so a doubt does not count against it.
             dropped.set(i, isCertain || (isPossible && !relation.isKey(column)));
         }
-        return new TableVersions.Exclusion(new Projection(relation, dropped), numbers);
+        List<TableShape.Attribute> inKey = shape == null ? List.of() : excludedFromKey(shape);
+        // Adding a primary key alters its columns, unless they were NOT NULL already.
+        Set<Integer> settled = inKey.stream()
+                .filter(one -> last.isEmpty() || !catalog.snapshot().beganAfter(one.alteredBy(), xid))
+                .map(TableShape.Attribute::number)
+                .collect(Collectors.toSet());
+        BitSet primaryKey = new BitSet();
+        for (int i = 0; i < numbers.size(); i++) {
+            primaryKey.set(i, !Collections.disjoint(numbers.get(i), settled));
+        }
+        return new TableVersions.Exclusion(
+                new Projection(relation, dropped, primaryKey),
+                numbers,
+                last.filter(_ -> settled.size() < inKey.size()).map(TableVersion::key));
+    }
+
+    /** With another replica identity than FULL, the relation itself says which columns identify a row. */
+    private List<TableShape.Attribute> excludedFromKey(TableShape shape) {
+        return shape.attributes().stream()
+                .filter(one -> relation.identity() == Relation.Identity.FULL
+                        && one.presence() == TableShape.Presence.EXCLUDED
+                        && shape.key().primaryKey().contains(one.name()))
+                .toList();
     }
 
     private boolean isExcludedName(String name) {

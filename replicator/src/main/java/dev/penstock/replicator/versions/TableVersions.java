@@ -43,8 +43,11 @@ public final class TableVersions {
         EVENTS
     }
 
-    /** @param numbers for each column that Postgres has sent, the numbers that it may have in the catalog */
-    public record Exclusion(Projection projection, List<List<Integer>> numbers) {}
+    /**
+     * @param numbers for each column that Postgres has sent, the numbers that it may have in the catalog
+     * @param earlierKey present if an excluded column has become a part of the primary key only after the announcement
+     */
+    public record Exclusion(Projection projection, List<List<Integer>> numbers, Optional<List<String>> earlierKey) {}
 
     /** The transaction of a marker, which has no events of its own. */
     public record Marker(SourcePosition at, long commitMicros, int xid, Lsn end) {}

@@ -10,10 +10,12 @@ import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,9 +66,15 @@ public final class ColumnList {
     public static Optional<Listing> listing(PgSettings settings) throws SourceFault {
         try (Connection admin = PgConnections.admin(settings.forInspection())) {
             String name = settings.publication();
-            CatalogView view = new PgTableShapes(admin, settings).published(Set.of());
-            Map<String, List<String>> excluded = new TreeMap<>(unlisted(admin, name, NOT_LISTED));
             CaptureFilter filter = settings.capture().get();
+            PgTableShapes shapes = new PgTableShapes(admin, settings);
+            // A table that is not published keeps its exclusions for the time when it is.
+            List<ExcludedColumn> entries = filter.definition().excluded();
+            Set<Integer> others = new HashSet<>(
+                    shapes.oids(entries.stream().map(ExcludedColumn::table).toList()));
+            entries.forEach(entry -> others.add(entry.oid()));
+            CatalogView view = shapes.published(others);
+            Map<String, List<String>> excluded = new TreeMap<>(unlisted(admin, name, NOT_LISTED));
             for (TableShape table : view.tables().values()) {
                 if (filter.hasOwnExclusions(table)) {
                     List<String> listed = excluded.getOrDefault(table.name().text(), List.of());
@@ -82,22 +90,18 @@ public final class ColumnList {
             boolean filtersRows = !dropsTables
                     && !Queries.list(admin, ROW_FILTERS, row -> true, name).isEmpty();
             return TableFinder.publication(admin, name)
-                    .map(found -> new Listing(dropsTables ? topmost(view) : found.listed(), excluded, filtersRows));
+                    .map(found -> new Listing(
+                            dropsTables
+                                    ? filter.topmost(view).stream()
+                                            .map(table -> table.name().exactText())
+                                            .sorted()
+                                            .toList()
+                                    : found.listed(),
+                            excluded,
+                            filtersRows));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "reading the published columns");
         }
-    }
-
-    /** Returns the tables whose changes a source stores, without those for which an ancestor stands. */
-    private static List<String> topmost(CatalogView view) {
-        return view.tables().values().stream()
-                .filter(table -> view.sends(table)
-                        && table.ancestors().stream()
-                                .flatMap(one -> view.table(one.oid()).stream())
-                                .noneMatch(view::sends))
-                .map(table -> table.name().exactText())
-                .sorted()
-                .toList();
     }
 
     /**

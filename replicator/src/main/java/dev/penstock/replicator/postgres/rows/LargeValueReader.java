@@ -49,7 +49,7 @@ public final class LargeValueReader implements AutoCloseable {
         this.reader = new SourceTableReader(settings);
     }
 
-    /** Returns nothing if the row, a column of its key or its table is gone. A column that was dropped is left out. */
+    /** Returns nothing if the row, a column of its key or its table is gone. A column that was dropped or excluded is left out. */
     public Optional<Values> read(ChangeEvent update, TableVersion version, long maxBytes)
             throws SourceFault, Unreadable {
         reader.awaitVisible(update.xid());
@@ -67,6 +67,7 @@ public final class LargeValueReader implements AutoCloseable {
                         table.names.table(), wanted, List.copyOf(names.values()), maxBytes)
                 .orElse(null);
         if (!reader.names(version.origin().oid()).equals(Optional.of(table.names))) {
+            byVersion.remove(version.number());
             throw new SourceFault.Retry(
                     "table_altered", "table " + version.name().text() + " is being altered");
         }

@@ -167,13 +167,13 @@ public final class SourceTableReader implements AutoCloseable {
         return shape(oid).filter(table -> table.key().deferrable()).isPresent();
     }
 
-    /** Returns the names that a table and its columns have now, or nothing if it is gone. */
+    /** Returns the names that a table and its columns have now, or nothing if it is gone. An excluded column counts as dropped, so nobody reads it. */
     public Optional<Names> names(int oid) throws SourceFault {
         return shape(oid)
                 .map(table -> new Names(
                         table.name(),
                         table.attributes().stream()
-                                .filter(one -> !one.isDropped())
+                                .filter(one -> !one.isDropped() && one.presence() != TableShape.Presence.EXCLUDED)
                                 .collect(Collectors.toMap(TableShape.Attribute::number, TableShape.Attribute::name))));
     }
 
