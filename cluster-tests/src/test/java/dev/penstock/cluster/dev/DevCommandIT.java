@@ -175,6 +175,23 @@ class DevCommandIT {
     }
 
     @Test
+    void shouldGoOnFollowingTheDatabaseIfAColumnCannotBeExcluded() throws Exception {
+        save("""
+                sources: [{name: shop, excluded_columns: {public.orders: [id, secret]}}]
+                groups: [{name: worker, stream: shop}]
+                """);
+        Dev dev = dev("postgres", "--http-port=" + port);
+        work(dev);
+
+        sql(ORDERS);
+        dev.awaitLine("note: public.orders.id is not excluded");
+        sql("create table later (id int primary key)");
+
+        dev.awaitLine("public.later");
+        assertThat(Files.readString(dev.log())).containsOnlyOnce("is not excluded");
+    }
+
+    @Test
     void shouldLeaveNothingOfThrowawayNodes() throws Exception {
         save(FILE.replace("[public.*]", "[public.orders], excluded_columns: {public.orders: [secret]}"));
         sql(ORDERS + "create table sessions (id int primary key)");

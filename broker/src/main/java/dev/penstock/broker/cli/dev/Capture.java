@@ -202,12 +202,24 @@ public final class Capture {
             List<String> existing = database.columns(table.getKey()).stream()
                     .filter(table.getValue()::contains)
                     .toList();
-            if (!existing.isEmpty()) {
-                sources.databases().excludeColumns(choices.stream(), table.getKey(), existing, null, false);
-                existing.forEach(table.getValue()::remove);
+            for (String column : existing) {
+                exclude(table.getKey(), column);
+                table.getValue().remove(column);
             }
         }
         toExclude.values().removeIf(Set::isEmpty);
+    }
+
+    /** The node would refuse the column in every step, so it is asked again only when the file changes. */
+    private void exclude(String table, String column) {
+        try {
+            sources.databases().excludeColumns(choices.stream(), table, List.of(column), null, false);
+        } catch (PenstockException e) {
+            if (e.isUnavailable() || e.status() / 100 != 4) {
+                throw e;
+            }
+            say.accept("note: " + table + "." + column + " is not excluded, so events have its values: " + e.detail());
+        }
     }
 
     private void awaitStreaming() throws SQLException, InterruptedException, DevException {
