@@ -3688,50 +3688,6 @@ paths:
           $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
-  /v1/sources/{source}/forget:
-    post:
-      operationId: forgetTable
-      tags:
-      - sources
-      summary: Stop reporting a table that has left the publication on purpose.
-      security:
-      - bearer:
-        - admin
-      parameters:
-      - name: source
-        in: path
-        schema:
-          type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
-        required: true
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/ForgetTableRequest"
-      responses:
-        "200":
-          description: The table is not reported until it is published again.
-          headers:
-            penstock-log-index:
-              $ref: "#/components/headers/LogIndex"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ForgottenTable"
-        "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
-        "401":
-          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
-        "403":
-          $ref: "#/components/responses/Problem.FORBIDDEN"
-        "404":
-          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
-        "409":
-          $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
-        "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/cluster/resume:
     post:
       operationId: resumeCluster
@@ -3766,6 +3722,51 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sources/{source}/forget:
+    post:
+      operationId: forgetTable
+      tags:
+      - sources
+      summary: "Stop storing a table, or stop reporting one that has left the publication on purpose."
+      description: It is refused while a consumer names a table that is stored.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: source
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        required: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ForgetTableRequest"
+      responses:
+        "200":
+          description: The table is neither stored nor reported until it is added again.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ForgottenTable"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/databases/check:
     post:
       operationId: checkDatabase

@@ -54,7 +54,8 @@ public record SourceSettings(
         @ConfigKey(
                 key = "tables",
                 doc =
-                        "The tables or patterns that the source stores, by default its whole publication. A missing publication is created from them.",
+                        "The tables or patterns that the source stores, by default its whole publication. A missing publication is created from them."
+                                + " The source also stores the tables of `sources add-table`, and one from before 0.9.0 its whole publication, until you run `sources forget`.",
                 pattern = SourceSettings.TABLE,
                 patternInWords = SourceSettings.TABLE_IN_WORDS)
         List<String> tables,

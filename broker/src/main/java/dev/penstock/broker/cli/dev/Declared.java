@@ -73,7 +73,9 @@ public record Declared(List<Resource> resources, List<String> leftOut, List<Stri
     Map<String, Object> settings() {
         Map<String, Object> settings = new TreeMap<>(Map.of("numeric", "string", "bigint", "safe", "whole_rows", true));
         source().ifPresent(source -> source.forEachEntry(settings::put));
-        settings.keySet().removeAll(Set.of("name", "url", "publication", "tables", "excluded_columns", "old_values"));
+        settings.keySet()
+                .removeAll(Set.of(
+                        "name", "url", "publication", "tables", "added_tables", "excluded_columns", "old_values"));
         return settings;
     }
 

@@ -2,6 +2,7 @@ package dev.penstock.broker.cli.sources;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.features.sources.OldValuesCost;
 import dev.penstock.client.Databases;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -65,7 +66,10 @@ final class ReplicaIdentityCommand extends ClientCommand.OfDefaultSource impleme
                     dryRun,
                     remove
                             ? ("No replica identity changes. " + result.cost()).strip()
-                            : "these tables have REPLICA IDENTITY FULL already");
+                            : "these tables have REPLICA IDENTITY FULL already"
+                                    + (result.cost().endsWith(OldValuesCost.NOT_REMEMBERED)
+                                            ? ". " + OldValuesCost.NOT_REMEMBERED
+                                            : ""));
         }
     }
 }

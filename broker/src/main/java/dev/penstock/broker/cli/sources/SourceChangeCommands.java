@@ -224,9 +224,10 @@ final class SourceChangeCommands {
     @Command(
             name = "forget",
             description = {
-                "Confirms that a table was removed from the publication on purpose, so that status and /health/sources no"
-                        + " longer report it.",
-                "Its events stay in the stream. If the table is added to the publication again, it is watched again."
+                "Makes the source stop storing a table, or confirms that the table was removed from the publication on purpose.",
+                "Status and /health/sources no longer report it, and its events stay in the stream. The source cannot read the"
+                        + " changes that it has left out again.",
+                "A source that has stored its whole publication stores only its other present tables from then on."
             },
             footer = {"", "Example: penstock sources forget main public.old_orders"})
     static final class Forget extends ClientCommand.OfSource implements Runnable {
@@ -242,7 +243,7 @@ final class SourceChangeCommands {
                         "the publication of source " + source + " never had a table " + table,
                         "see /health/sources for the names");
             }
-            session.err().println("table " + table + " is no longer reported as missing");
+            session.err().println("table " + table + " is not stored, and no longer reported as missing");
         }
     }
 

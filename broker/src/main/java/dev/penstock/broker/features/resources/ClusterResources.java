@@ -49,7 +49,16 @@ public record ClusterResources(
 
     /** Returns {@link #all} as a new cluster needs them. */
     public List<Resource> exported() {
-        return all().stream().map(one -> store(one.kind()).exported(one)).toList();
+        return all().stream()
+                .map(one -> store(one.kind()).exported(one))
+                // The name alone says nothing that the nodes' configuration lacks.
+                .filter(one -> !isConfigured(one)
+                        || one.members().valueStream().anyMatch(value -> value.isContainerNode() && !value.isEmpty()))
+                .toList();
+    }
+
+    private boolean isConfigured(Resource resource) {
+        return resource.kind() == Kind.SOURCE && isConfiguredSource.test(resource.name());
     }
 
     /** @param ownKey the id of the request's key, which must not be pruned */
@@ -67,7 +76,10 @@ public record ClusterResources(
         ResourceReader reader = new ResourceReader(definitions, defaultStream.with(sources));
         List<Resource> wanted = reader.read(document);
         Map<String, Resource> present = new LinkedHashMap<>();
-        all().forEach(resource -> present.put(resource.identity(), resource));
+        // The source of the nodes' configuration is never pruned.
+        all().stream()
+                .filter(resource -> !isConfigured(resource) || sources.contains(resource.name()))
+                .forEach(resource -> present.put(resource.identity(), resource));
         for (Resource one : wanted) {
             present.computeIfPresent(
                     one.identity(), (identity, stored) -> store(stored.kind()).comparedWith(one, stored));

@@ -221,6 +221,23 @@ public final class ClusterSources implements FeatureSupport {
         }
     }
 
+    /** Returns whether a source of this name stores its whole publication, whichever tables it names. */
+    boolean takesAllTables(String source) {
+        return !Feature.SOURCE_DEFINITIONS.isIn(Math.max(featureLevel(), state.formedAtLevel()))
+                || DefinitionChange.takesAll(definition(source));
+    }
+
+    /** Refuses a change that the cluster cannot store yet, as the command would. A check proposes no command. */
+    void requireStorable(String source, DefinitionChange change, String what) {
+        SourceDefinition stored = definition(source);
+        if (!supports(Feature.SOURCE_DEFINITIONS) && !change.applyTo(stored).equals(stored)) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED,
+                    "the cluster can " + what
+                            + " only when its upgrade is finished; run `penstock cluster finalize-upgrade`");
+        }
+    }
+
     /** Returns the change of its definition that goes with storing this source. */
     DefinitionChange changeFor(AddedSource wanted) {
         String name = wanted.name();

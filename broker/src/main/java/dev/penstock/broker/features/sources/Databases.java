@@ -3,6 +3,7 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.feed.BackfillTarget;
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
@@ -26,6 +27,9 @@ public interface Databases {
 
     /** See {@link StoredTables#of}. Throws as {@link #tables} does. */
     Set<String> storedTables(SourceConfig source);
+
+    /** See {@link StoredTables#published}. Throws as {@link #tables} does. */
+    CatalogView published(SourceConfig source);
 
     /** See {@link StoredTables#refusal}. Throws as {@link #tables} does. */
     Optional<String> refusalOfTables(SourceConfig source);

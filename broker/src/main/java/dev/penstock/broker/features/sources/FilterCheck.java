@@ -157,13 +157,15 @@ public final class FilterCheck {
     /** Returns the refusal of leaving these columns out of the publication, for each consumer that reads one. */
     public List<Hazard> ofExclusion(String source, TableName table, List<String> columns, Predicate<String> consumers) {
         Published published = sources.published(source);
+        List<TableName> family = migrations.family(source, table);
         return columns.stream()
                 .filter(column -> !published.known()
-                        || published
-                                .columns()
-                                .getOrDefault(table.text(), List.of())
-                                .contains(column))
-                .flatMap(column -> migrations.readersOf(source, table, column).stream()
+                        || family.stream()
+                                .anyMatch(one -> published
+                                        .columns()
+                                        .getOrDefault(one.text(), List.of())
+                                        .contains(column)))
+                .flatMap(column -> migrations.readersOf(source, family, column).stream()
                         .filter(group -> consumers.test(group.name())
                                 && !AcceptedRisks.of(group.config()).contains(Risk.UNKNOWN_NAMES))
                         .map(group -> new Hazard(
@@ -178,6 +180,17 @@ public final class FilterCheck {
                                         + "`",
                                 List.of())))
                 .limit(FilterWarnings.MAX_WARNINGS)
+                .toList();
+    }
+
+    /** Returns the consumers whose filter has the name of one of these tables. */
+    public List<String> consumersNaming(String source, List<TableName> tables) {
+        return migrations.consumersOf(source).stream()
+                .filter(group -> filters.of(group)
+                        .map(filter -> today(filter, source).tables())
+                        .filter(named -> tables.stream().anyMatch(named::names))
+                        .isPresent())
+                .map(GroupState::name)
                 .toList();
     }
 

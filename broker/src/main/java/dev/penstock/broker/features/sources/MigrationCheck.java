@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Says what migrations have done to the names that groups use. Reads the stored versions of tables. Thread-safe. */
 public final class MigrationCheck {
@@ -95,16 +96,25 @@ public final class MigrationCheck {
         }
     }
 
-    /** Returns the consumers of a source whose filter, key columns or other expressions read this column. */
-    public List<GroupState> readersOf(String source, TableName table, String column) {
+    /** Returns a table with the partitions and children that the stream has, under whose names its changes can come. */
+    List<TableName> family(String source, TableName table) {
+        Stream<TableName> below = newestVersions(source).stream()
+                .filter(version ->
+                        version.ancestors().stream().anyMatch(one -> one.name().equals(table)))
+                .map(TableVersion::name);
+        return Stream.concat(Stream.of(table), below).toList();
+    }
+
+    /** Returns the consumers of a source whose filter, key columns or other expressions read this column in one of the tables. */
+    List<GroupState> readersOf(String source, List<TableName> tables, String column) {
         try (MachineView view = state.openView()) {
             int streamId = view.stream(source).map(StreamState::id).orElse(-1);
             return view.groups().stream()
                     .filter(group -> group.streamId() == streamId && !namesNoColumns(group.config()))
                     .filter(group -> filters.of(group)
                             .map(filter -> filter.today(view.tables(streamId)))
-                            .filter(today -> new ReadColumns(group.config(), today, expressionsOf(group.config()))
-                                    .has(table, column))
+                            .map(today -> new ReadColumns(group.config(), today, expressionsOf(group.config())))
+                            .filter(read -> tables.stream().anyMatch(table -> read.has(table, column)))
                             .isPresent())
                     .toList();
         }

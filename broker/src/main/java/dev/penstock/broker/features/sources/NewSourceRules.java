@@ -6,6 +6,7 @@ import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.CaptureFilter;
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.replicator.setup.StoredTables;
@@ -32,16 +33,24 @@ public final class NewSourceRules {
     private NewSourceRules() {}
 
     /** Asks the database of a source that stands in the nodes' configuration, and blocks. One that cannot be read at all fails by itself. */
-    static Optional<String> refusalOfConfigured(SourceConfig source) {
+    static Optional<String> refusalOfConfigured(SourceConfig source, boolean takesAllTables) {
         SourcePreflight.Result checked = SourcePreflight.examine(source);
-        return checked.problems().isEmpty() ? refusalOfConfigured(source, checked) : Optional.empty();
+        return checked.problems().isEmpty() ? refusalOfConfigured(source, checked, takesAllTables) : Optional.empty();
     }
 
     /** Also asks for the tables of the publication, and blocks. */
     public static Optional<String> refusalOfConfigured(SourceConfig source, SourcePreflight.Result checked) {
+        return refusalOfConfigured(source, checked, false);
+    }
+
+    private static Optional<String> refusalOfConfigured(
+            SourceConfig source, SourcePreflight.Result checked, boolean takesAllTables) {
         CaptureFilter filter = new CaptureFilter(source.tables(), SourceDefinition.EMPTY, StreamTables.EMPTY);
         try {
-            return StoredTables.refusal(source.withCapture(() -> filter)).or(() -> refusal(source, checked));
+            SourceConfig named = source.withCapture(() -> filter);
+            return StoredTables.refusal(named)
+                    .or(() -> takesAllTables ? leavesOutTables(named, StoredTables.published(named)) : Optional.empty())
+                    .or(() -> refusal(source, checked));
         } catch (NotAccepted unreachable) {
             return Optional.of(unreachable.failure().whole());
         }
@@ -51,6 +60,21 @@ public final class NewSourceRules {
         return namesUnlogged(source.tables(), checked.unlogged())
                 .or(() -> unencrypted(source.jdbcUrl(), checked.withoutTls()))
                 .or(() -> losesPartitions(source.options(), checked.losingPartitions()));
+    }
+
+    /**
+     * Is for a source that would store its whole publication although it names tables.
+     *
+     * @param published as the source would have it if it stored only these tables
+     */
+    static Optional<String> leavesOutTables(SourceConfig source, CatalogView published) {
+        List<String> unnamed = StoredTables.unnamed(published);
+        return unnamed.isEmpty()
+                ? Optional.empty()
+                : Optional.of("publication '" + source.publication() + "' also has " + Words.names(unnamed)
+                        + ", and this source would store all its tables, because the cluster's upgrade is not finalized or the source has"
+                        + " stored them before. Name these tables too, or name none. To leave them out, use `penstock sources forget`"
+                        + " afterwards, or give a new source a publication of its own");
     }
 
     /** A table with an unlogged partition counts too. */

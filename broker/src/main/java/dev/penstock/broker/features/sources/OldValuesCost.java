@@ -11,6 +11,10 @@ import java.util.stream.Stream;
 /** Says what REPLICA IDENTITY FULL costs, in sentences for people. Pure. */
 public final class OldValuesCost {
 
+    /** Ends the cost during an upgrade from a release without definitions. */
+    public static final String NOT_REMEMBERED =
+            "The source cannot remember these tables yet, so their later partitions get no old values. Repeat this after you finalize the upgrade.";
+
     private static final int MAX_TABLES = 10;
 
     private static final String IN_GENERAL =

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.feed.BackfillTarget;
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
@@ -34,6 +35,11 @@ public final class PostgresDatabases implements Databases {
     @Override
     public Set<String> storedTables(SourceConfig source) {
         return StoredTables.of(source);
+    }
+
+    @Override
+    public CatalogView published(SourceConfig source) {
+        return StoredTables.published(source);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
@@ -8,6 +9,7 @@ import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.replicator.setup.StoredTables;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import java.util.ArrayList;
@@ -61,6 +63,7 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
             throw conflict(result.problems().stream().map(SetupProblem::detail).collect(Collectors.joining("\n")));
         }
         requireTables(config);
+        requireNamesToHold(wanted, config);
         // Another source may have adopted the slot while this one was removed.
         if (!ownsSlot || sources.find(source.name()).isEmpty()) {
             new OtherSources(config, sources, databases).usingSlot().ifPresent(user -> {
@@ -115,6 +118,29 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
         asked(() -> databases.refusalOfTables(source)).ifPresent(why -> {
             throw conflict(why);
         });
+    }
+
+    /** Refuses a list of tables with which the source would store published tables that nobody has asked for. */
+    private void requireNamesToHold(AddedSource wanted, SourceConfig config) {
+        Optional<AddedSource> stored = sources.added(wanted.name());
+        boolean namesTables = !wanted.setup().tables().isEmpty();
+        if (stored.isEmpty() && namesTables && sources.takesAllTables(wanted.name())) {
+            SourceConfig named = sources.capturing(config, DefinitionChange.TO_NAMED_TABLES);
+            NewSourceRules.leavesOutTables(config, asked(() -> databases.published(named)))
+                    .ifPresent(why -> {
+                        throw conflict(why);
+                    });
+        }
+        if (!namesTables
+                && stored.filter(one -> !one.setup().tables().isEmpty()).isPresent()) {
+            List<String> unnamed =
+                    StoredTables.unnamed(asked(() -> databases.published(sources.configOf(stored.orElseThrow()))));
+            if (!unnamed.isEmpty()) {
+                throw conflict("a source without 'tables' stores its whole publication, which also has "
+                        + Words.names(unnamed) + "; name the tables that the source is to store");
+            }
+        }
+        sources.requireStorable(wanted.name(), sources.changeFor(wanted), "take a table from a source");
     }
 
     /** Returns the published tables that a source stores, and would not store after this change. */

@@ -56,8 +56,10 @@ public final class SourceColumns {
 
     private CompletableFuture<?> exclude(
             String name, Supplier<SourceConfig> source, Map<TableName, List<String>> columns, boolean dryRun) {
-        return planned(() -> databases.withoutColumns(source.get(), columns))
-                .thenCompose(plan -> dryRun ? CompletableFuture.completedFuture(plan) : define(name, plan));
+        return planned(() -> databases.withoutColumns(source.get(), columns)).thenCompose(plan -> {
+            sources.requireStorable(name, DefinitionChange.adding(plan.added()), "exclude a column");
+            return dryRun ? CompletableFuture.completedFuture(plan) : define(name, plan);
+        });
     }
 
     /** Completes with the statements for the publication, which has to change only if it has a list of the table's columns. */

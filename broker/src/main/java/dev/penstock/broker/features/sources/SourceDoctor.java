@@ -275,7 +275,7 @@ public final class SourceDoctor {
     private SourceConfig existingConfig(Existing existing) {
         SourceSetups.checkTables(existing.tables());
         SourceConfig source = sources.named(existing.source()).config();
-        // The source's own list only served to create its publication, and may name tables that were dropped since.
+        // Once the source has begun, its own list may name tables that were renamed or dropped since.
         List<String> tables =
                 existing.tables().isEmpty() && !sources.ownsSlot(source.name()) ? source.tables() : existing.tables();
         return source.withNames(source.slot(), source.publication(), tables)

@@ -265,7 +265,8 @@ public final class SourceReaders implements SourceView {
                 exists -> guard.refusal()
                         .apply(exists)
                         .or(() -> sources.isConfigured(source.name()) && !sources.ownsSlot(source.name())
-                                ? NewSourceRules.refusalOfConfigured(source.config())
+                                ? NewSourceRules.refusalOfConfigured(
+                                                source.config(), sources.takesAllTables(source.name()))
                                         .map(why -> new SourceLog.RetryLater("source_refused", why))
                                 : Optional.empty()));
     }

@@ -22,8 +22,6 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceSetup;
-import dev.penstock.storage.model.TableName;
-import dev.penstock.storage.model.TablePattern;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Adds, pauses and removes sources while the cluster runs. Thread-safe; works on a ready leader only, as all commands
@@ -62,9 +59,6 @@ public final class SourceService implements AutoCloseable {
             String publication,
             boolean publicationDropped,
             String detail) {}
-
-    /** @param known false if the publication never had the table, as far as the log knows */
-    public record Forgotten(long logIndex, boolean known) {}
 
     private final ClusterSources sources;
     private final CommandExecutor commands;
@@ -104,6 +98,10 @@ public final class SourceService implements AutoCloseable {
         return new SourceColumns(this, sources, setups, databases, threads);
     }
 
+    public NamedTables tables() {
+        return new NamedTables(this, sources, setups, databases, commands, threads);
+    }
+
     public SourceDoctor doctor() {
         return doctor;
     }
@@ -127,6 +125,13 @@ public final class SourceService implements AutoCloseable {
         return sources.definition(name);
     }
 
+    public List<String> configuredNames() {
+        return sources.all().stream()
+                .map(ClusterSources.ConfiguredSource::name)
+                .filter(sources::isConfigured)
+                .toList();
+    }
+
     /** True if the source is in the nodes' configuration. */
     public boolean isConfigured(String name) {
         return sources.isConfigured(name);
@@ -146,7 +151,7 @@ public final class SourceService implements AutoCloseable {
                 .thenCompose(whole -> replace(whole, change.tables()));
     }
 
-    /** Only a resource file takes tables from a source, because its plan shows that. Others may mean to add the tables that they name. */
+    /** Only the list of a resource file takes tables from a source, because its plan shows that. Others may mean to add the tables that they name. */
     private NewSource keepingTables(NewSource given) {
         NewSource whole = setups.completed(given);
         List<String> givenUp =
@@ -154,10 +159,9 @@ public final class SourceService implements AutoCloseable {
                         ? List.of()
                         : admission.tablesGivenUp(setups.of(whole));
         if (!givenUp.isEmpty()) {
-            throw conflict(
-                    "the source also stores " + Words.names(givenUp)
-                            + ", which these tables leave out. To add a table, run"
-                            + " `penstock sources add-table`. To stop storing one, take it out of the source's tables in a resource file");
+            throw conflict("the source also stores " + Words.names(givenUp)
+                    + ", which these tables leave out. To add a table, run"
+                    + " `penstock sources add-table`. To stop storing one, run `penstock sources forget`");
         }
         return whole;
     }
@@ -186,40 +190,6 @@ public final class SourceService implements AutoCloseable {
                 .thenCompose(this::followed);
     }
 
-    /**
-     * Names and publishes tables, and completes with the statements that this took. The names stay if the role may not run them, so that it is
-     * enough for the owner to do that. An added source remembers patterns, to report later tables.
-     */
-    public CompletableFuture<List<String>> addTables(
-            String name, List<String> tables, Optional<SourceDoctor.Account> as) {
-        return threads.run(() -> doctor.publishing(sources.named(name).config(), tables))
-                .thenCompose(statements ->
-                        nameTables(name, tables).thenCompose(named -> doctor.publish(name, statements, as)))
-                .thenCompose(applied -> threads.run(() -> setups.withPatterns(name, tables))
-                        .thenCompose(
-                                change -> change.map(wanted -> store(wanted).thenCompose(this::followed))
-                                        .orElseGet(() -> CompletableFuture.completedFuture(null)))
-                        .thenApply(stored -> applied));
-    }
-
-    /** Adds tables to the definition of a source, unless it stores its whole publication. */
-    public CompletableFuture<?> nameTables(String name, List<String> tables) {
-        return threads.run(() -> {
-                    SourceConfig source = sources.named(name).config();
-                    List<String> named = source.capture().get().tables();
-                    List<String> added = tables.stream()
-                            .map(TablePattern::normalized)
-                            .filter(table -> !named.isEmpty() && !named.contains(table))
-                            .toList();
-                    DefinitionChange change = DefinitionChange.adding(SourceDefinition.ofTables(added));
-                    if (!added.isEmpty()) {
-                        admission.requireTables(sources.capturing(source, change));
-                    }
-                    return change;
-                })
-                .thenCompose(change -> define(name, change));
-    }
-
     /** Changes nothing, and so needs no feature level, if the definition is as wanted. */
     CompletableFuture<?> define(String name, DefinitionChange change) {
         SourceDefinition stored = sources.definition(name);
@@ -229,7 +199,7 @@ public final class SourceService implements AutoCloseable {
     }
 
     /** The definition comes first, so that the source never reads with its new tables and its old definition. */
-    private CompletableFuture<Added> store(AddedSource wanted) {
+    CompletableFuture<Added> store(AddedSource wanted) {
         return define(wanted.name(), sources.changeFor(wanted))
                 .thenCompose(defined -> commands.execute(
                         SourceSetups.command(wanted),
@@ -440,28 +410,7 @@ public final class SourceService implements AutoCloseable {
                 String.join("\n", lines));
     }
 
-    /**
-     * Confirms that the source lacks a table on purpose, so that it is no longer reported.
-     *
-     * @param isUnnamed true if the publication has the table, and the source does not name it. Such a table is reported while it is not known.
-     */
-    public CompletableFuture<Forgotten> forget(String name, TableName table, boolean isUnnamed) {
-        return threads.run(() -> sources.tables(name).orElseThrow(() -> ClusterSources.unknown(name)))
-                .thenCompose(known -> {
-                    List<String> others = Stream.concat(
-                                    known.tables().stream().filter(one -> !one.equals(table.text())),
-                                    Stream.of(table.text()).filter(_ -> isUnnamed))
-                            .toList();
-                    return commands.execute(new Command.SourceTables(known.streamId(), others), (index, reply) -> {
-                        CommandExecutor.expect(Reply.Done.class, reply);
-                        return new Forgotten(
-                                index,
-                                isUnnamed || others.size() < known.tables().size());
-                    });
-                });
-    }
-
-    private CompletableFuture<Long> execute(Command command) {
+    CompletableFuture<Long> execute(Command command) {
         return commands.execute(command, (index, reply) -> {
                     CommandExecutor.expect(Reply.SourcesChanged.class, reply);
                     return index;
@@ -469,7 +418,7 @@ public final class SourceService implements AutoCloseable {
                 .thenCompose(this::followed);
     }
 
-    private <T> CompletableFuture<T> followed(T response) {
+    <T> CompletableFuture<T> followed(T response) {
         return followed.get().thenApply(done -> response);
     }
 

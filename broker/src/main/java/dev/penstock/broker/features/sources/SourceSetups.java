@@ -106,26 +106,32 @@ public final class SourceSetups {
                 .patterns().stream().map(TablePattern::text).toList();
         return sources.added(name)
                 .filter(stored -> !stored.setup().tables().containsAll(patterns))
-                .map(stored -> {
-                    SourceSetup old = stored.setup();
-                    List<String> all = Stream.concat(old.tables().stream(), patterns.stream())
-                            .distinct()
-                            .toList();
-                    SourceSetup setup = new SourceSetup(
-                            old.url(),
-                            old.database(),
-                            old.slot(),
-                            old.publication(),
-                            all,
-                            old.numeric(),
-                            old.passwordFile(),
-                            old.password());
-                    return new AddedSource(name, 0, setup, stored.settings());
-                });
+                .map(stored -> withTables(
+                        stored,
+                        Stream.concat(stored.setup().tables().stream(), patterns.stream())
+                                .distinct()
+                                .toList()));
+    }
+
+    static AddedSource withTables(AddedSource stored, List<String> tables) {
+        SourceSetup old = stored.setup();
+        SourceSetup setup = new SourceSetup(
+                old.url(),
+                old.database(),
+                old.slot(),
+                old.publication(),
+                tables,
+                old.numeric(),
+                old.passwordFile(),
+                old.password());
+        return new AddedSource(stored.name(), 0, setup, stored.settings());
     }
 
     /** Returns the configuration that the source would have. It needs no master key, because nothing is stored. */
     SourceConfig configOf(NewSource source) {
+        if (source.url().isEmpty() && sources.isConfigured(source.name())) {
+            return sources.named(source.name()).config();
+        }
         ConnectionString connection = connection(source.url());
         SourceConfig config = sources.configOf(setup(source, connection.url(), new byte[0]));
         return password(source, connection)

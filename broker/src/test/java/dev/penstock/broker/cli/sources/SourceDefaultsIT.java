@@ -155,8 +155,7 @@ class SourceDefaultsIT {
         await().atMost(TestCluster.TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(cluster.client().json("/v1/alerts")).contains("sources add-table grown more.e"));
-        assertThat(cluster.client().json("/v1/resources"))
-                .contains("[\"more.*\",\"public.a\",\"public.b\",\"public.c\"]");
+        assertThat(cluster.client().json("/v1/resources")).contains("[\"more.*\",\"public.a\",\"public.b\"]");
         for (Path file : List.of(
                 before,
                 Files.writeString(home.resolve("after.yaml"), run("export").out()))) {

@@ -5,17 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.penstock.client.GroupSpec;
-import dev.penstock.client.Sources;
 import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
-import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,91 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A source stores what its definition names, whatever Postgres sends. Each test has a database and a source of its own. */
 @Tag("slow")
 @OnSharedCluster
-class StoredPartsIT {
-
-    private static final String USERS = "create table users(id int primary key, name text, hash text, note text);";
-
-    private final TestCluster cluster;
-    private String name = "";
+class StoredPartsIT extends WithOwnSource {
 
     StoredPartsIT(TestCluster cluster) {
-        this.cluster = cluster;
-    }
-
-    @AfterEach
-    void deleteSource() {
-        cluster.deleteSource(name);
-    }
-
-    /** The owner of the database is no superuser, and the publication has the database's name. */
-    private void database(String database, String statements) throws SQLException {
-        name = database;
-        cluster.postgres().execute("create database " + name + " owner " + TestCluster.ROLE);
-        sql(statements, "create table marks(id int primary key); alter publication " + name + " add table marks");
-    }
-
-    private void sql(String... statements) throws SQLException {
-        cluster.postgres()
-                .executeIn(
-                        name,
-                        Stream.concat(Stream.of("set role " + TestCluster.ROLE), Stream.of(statements))
-                                .toArray(String[]::new));
-    }
-
-    private String url() {
-        return cluster.postgres().url(TestCluster.ROLE + ":" + TestCluster.PASSWORD, name);
-    }
-
-    private void add(String... tables) {
-        List<String> all = tables.length == 0
-                ? List.of()
-                : Stream.concat(Stream.of(tables), Stream.of("public.marks")).toList();
-        sources().add(new Sources.NewSource(name, url(), null, null, name, name, all, null));
-        await().atMost(TIMEOUT).until(() -> sources().show(name).state().equals("streaming"));
-    }
-
-    private Sources sources() {
-        return cluster.client().sources();
-    }
-
-    private void exclude(String table, String column) {
-        sources().databases().excludeColumns(name, table, List.of(column), null, false);
-    }
-
-    private ObjectNode file(String members) throws Exception {
-        return (ObjectNode) new YAMLMapper()
-                .readTree("sources: [{name: %1$s, url: '%2$s', slot: %1$s, publication: %1$s, %3$s}]"
-                        .formatted(name, url(), members));
-    }
-
-    /** Returns the table and the action of each row's event, with its new and old values, once the stream has all that is committed. */
-    private List<String> stored() throws Exception {
-        sql("insert into marks select count(*) from marks");
-        long marks = Long.parseLong(
-                cluster.postgres().queryIn(name, "select count(*) from marks").getFirst());
-        return await()
-                .atMost(TIMEOUT)
-                .until(
-                        this::events,
-                        events -> events.stream()
-                                        .filter(one -> one.startsWith("marks insert"))
-                                        .count()
-                                == marks)
-                .stream()
-                .filter(one -> !one.startsWith("marks ") && !one.contains(" schema "))
-                .toList();
-    }
-
-    private List<String> events() throws Exception {
-        return new ObjectMapper()
-                .readTree(cluster.client().json("/v1/streams/" + name + "/events?limit=1000"))
-                .path("events")
-                .valueStream()
-                .map(event -> (event.at("/metadata/table").asText() + " "
-                                + event.path("action").asText() + " " + event.path("record")
-                                + (event.path("changes").isEmpty() ? "" : " " + event.path("changes")))
-                        .replace("\"", ""))
-                .toList();
+        super(cluster);
     }
 
     @Test
@@ -302,5 +215,86 @@ class StoredPartsIT {
                 .until(() -> String.valueOf(sources().show(name).detail()).contains("include-column"));
         sources().databases().includeColumns(name, "public.users", List.of("hash"), null, false);
         assertThat(stored()).containsExactly("users insert {id:1,name:ann,hash:h,note:null}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bypart, false, public.events", "byroot, true, public.events", "both, false, public.*"})
+    void shouldFollowAPartitionedCopyThatTakesTheNameOfATable(String database, boolean viaRoot, String named)
+            throws Exception {
+        database(database + "_copy", """
+                create table events(id int primary key, hash text) partition by list (id); create table old partition of events default;
+                create table events_new(id int primary key, hash text) partition by list (id); create table fresh partition of events_new default;
+                create publication %s_copy for table events, events_new with (publish_via_partition_root = %s)""".formatted(database, viaRoot));
+        add(named);
+        exclude("public.events", "hash");
+        sql("insert into events_new values (1, 'copied')");
+        stored();
+
+        sql(
+                "alter table events rename to events_old; alter table events_new rename to events; insert into events values (2, 's3cret')");
+
+        assertThat(stored()).last().isEqualTo((viaRoot ? "events" : "fresh") + " insert {id:2}");
+    }
+
+    @Test
+    void shouldStoreAnUnseenPartitionWithANewColumnAndNoOtherTableThatIsGone() throws Exception {
+        database("grown", """
+                create table days(id int primary key) partition by list (id); create table may partition of days for values in (5);
+                create table salaries(id int primary key, amount int); create publication grown for table days, salaries""");
+        add("public.days");
+        sql("insert into days values (5)");
+        stored();
+        sources().pause(name);
+
+        sql(
+                "alter table days add note text; create table june partition of days for values in (6)",
+                "insert into days values (6, 'n'); insert into salaries values (1, 100)",
+                "drop table june, salaries");
+        sources().resume(name);
+
+        assertThat(stored()).containsExactly("may insert {id:5}", "june insert {id:6,note:n}");
+    }
+
+    @Test
+    void shouldStopAtAnExcludedKeyUnderTheFullIdentityAndNotBefore() throws Exception {
+        database(
+                "fullkey",
+                USERS + "alter table users replica identity full; create publication fullkey for table users");
+        add();
+        exclude("public.users", "hash");
+        sql("insert into users values (1, 'ann', 's3cret')");
+        stored();
+        sources().pause(name);
+
+        sql(
+                "insert into users values (2, 'bob', 's3cret')",
+                "alter table users drop constraint users_pkey, add primary key (id, hash)",
+                "insert into users values (3, 'eve', 'h')");
+        sources().resume(name);
+
+        await().atMost(TIMEOUT)
+                .until(() -> String.valueOf(sources().show(name).detail()).contains("include-column"));
+        sources().databases().includeColumns(name, "public.users", List.of("hash"), null, false);
+        assertThat(stored()).hasSize(3).last().isEqualTo("users insert {id:3,name:eve,hash:h,note:null}");
+        assertThat(cluster.client().json("/v1/streams/fullkey/events"))
+                .contains("\"key\":{\"id\":2}", "\"key\":{\"id\":3,\"hash\":\"h\"}");
+    }
+
+    @Test
+    void shouldNotExcludeAColumnOfARootThatAConsumerReadsInItsPartitions() throws Exception {
+        database("reader", """
+                create table days(id int primary key, n int) partition by list (id); create table may partition of days for values in (5);
+                create publication reader for table days""");
+        add();
+        sql("insert into days values (5, 1)");
+        stored();
+        cluster.client()
+                .createGroup(GroupSpec.named("counter")
+                        .on(name)
+                        .ofTables(List.of("public.may"))
+                        .ofActions(List.of("insert"))
+                        .matching("record.n > 0"));
+
+        assertThatThrownBy(() -> exclude("public.days", "n")).hasMessageContaining("counter reads public.days.n");
     }
 }

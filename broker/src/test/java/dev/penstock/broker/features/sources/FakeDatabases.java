@@ -8,6 +8,8 @@ import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.feed.BackfillTarget;
+import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
@@ -20,6 +22,7 @@ import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
@@ -57,6 +60,11 @@ public final class FakeDatabases implements Databases {
     @Override
     public Set<String> storedTables(SourceConfig source) {
         return Set.of();
+    }
+
+    @Override
+    public CatalogView published(SourceConfig source) {
+        return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), Map.of(), Map.of());
     }
 
     @Override

@@ -95,7 +95,7 @@ class ClientContractTest {
         Set<String> members = members(document.root(), new HashSet<>());
         Stream.of(Kind.values()).map(Kind::section).forEach(members::add);
         // Only resource files have these.
-        members.addAll(List.of("env", "file", "optional", "excluded_columns", "old_values"));
+        members.addAll(List.of("env", "file", "optional", "added_tables", "excluded_columns", "old_values"));
 
         try (Stream<Path> files = Files.walk(COMMANDS)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

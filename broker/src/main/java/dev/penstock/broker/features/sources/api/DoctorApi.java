@@ -230,7 +230,8 @@ final class DoctorApi {
     private CompletableFuture<Reply<DoctorReport>> fixSource(Call<SourcePath, FixSourceRequest> call) {
         CheckSourceRequest check = call.body().check();
         return fix(check.target(call.parameters()), call.body().fixes())
-                .thenCompose(report -> sources.nameTables(call.parameters().source(), check.tables())
+                .thenCompose(report -> sources.tables()
+                        .addNames(call.parameters().source(), check.tables())
                         .thenApply(named -> report));
     }
 
@@ -239,7 +240,8 @@ final class DoctorApi {
     }
 
     private CompletableFuture<Reply<AddedTables>> publish(String source, AddTablesRequest request) {
-        return sources.addTables(source, request.tables(), request.as().map(OtherRole::account))
+        return sources.tables()
+                .add(source, request.tables(), request.as().map(OtherRole::account))
                 .thenApply(applied -> Reply.ok(new AddedTables(applied)));
     }
 

@@ -7,11 +7,14 @@ import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.storage.model.ExcludedColumn;
 import dev.penstock.storage.model.SourceDefinition;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The member {@code excluded_columns} of a source in a resource file. An export also has those that the publication leaves out. Stateless. */
 final class ExcludedColumnsMember {
@@ -57,6 +60,15 @@ final class ExcludedColumnsMember {
         ObjectNode tables = Member.object();
         new TreeMap<>(columns).forEach((table, names) -> tables.set(table, Member.array(new TreeSet<>(names))));
         return tables;
+    }
+
+    /** Returns the columns of a definition by the last names that it has for them, for the times when Postgres cannot tell. */
+    static JsonNode stored(SourceDefinition definition) {
+        Map<Object, ExcludedColumn> last = new HashMap<>();
+        definition.excluded().forEach(one -> last.put(one.oid() == 0 ? one : List.of(one.oid(), one.number()), one));
+        return json(last.values().stream()
+                .collect(Collectors.groupingBy(
+                        one -> one.table().text(), Collectors.mapping(ExcludedColumn::column, Collectors.toList()))));
     }
 
     static Map<String, List<String>> of(Resource source) {

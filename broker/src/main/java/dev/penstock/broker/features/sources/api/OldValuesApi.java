@@ -123,14 +123,15 @@ final class OldValuesApi {
         }
     }
 
-    private static FullIdentity response(IdentityChange change, SetFullIdentityRequest request) {
+    private FullIdentity response(IdentityChange change, SetFullIdentityRequest request) {
         String kept = change.kept().stream().map(why -> " " + why + ".").collect(Collectors.joining());
         return new FullIdentity(
                 change.all().statements(),
                 !request.dryRun(),
                 request.remove()
                         ? ((change.all().statements().isEmpty() ? "" : COST_OF_REMOVAL) + kept).strip()
-                        : OldValuesCost.of(change.estimates()),
+                        : OldValuesCost.of(change.estimates())
+                                + (oldValues.canStore() ? "" : " " + OldValuesCost.NOT_REMEMBERED),
                 change.estimates().stream().map(AddedWal::of).toList(),
                 change.all().needsOwner());
     }

@@ -119,6 +119,16 @@ final class SourceChanges {
     }
 
     List<Route> commands() {
+        Route forget = command("forget")
+                .named("forgetTable", """
+                        Stop storing a table, or stop reporting one that has left the publication on purpose. It is refused \
+                        while a consumer names a table that is stored.""")
+                .body(ForgetTableRequest.class)
+                .returns(200, ForgottenTable.class, "The table is neither stored nor reported until it is added again.")
+                .fails(ErrorCode.SOURCE_CONFLICT, ErrorCode.SOURCE_UNAVAILABLE)
+                .handle(call -> forget(call.parameters().source(), call.body()))
+                .onLeader(Repeat.SAFE)
+                .waiting(FOR_DATABASE);
         Stream<Route> routes = Stream.of(
                 command("pause")
                         .named("pauseSource", "Pause a source. Its slot keeps the WAL, up to `max_slot_wal_keep_size`.")
@@ -135,18 +145,14 @@ final class SourceChanges {
                         .ignoringBody()
                         .returns(200, Source.class, "The source takes the slot, unless another cluster is reading it.")
                         .handle(call -> takeSlot(call.parameters().source())),
-                command("forget")
-                        .named("forgetTable", "Stop reporting a table that has left the publication on purpose.")
-                        .body(ForgetTableRequest.class)
-                        .returns(200, ForgottenTable.class, "The table is not reported until it is published again.")
-                        .handle(call -> forget(call.parameters().source(), call.body())),
                 Api.NODE
                         .post("/v1/cluster/resume", Access.admin())
                         .named("resumeCluster", "Resume a cluster that was restored from a backup.")
                         .ignoringBody()
                         .returns(200, ResumedCluster.class, "Sources, destinations and scheduled backups run.")
                         .handle(call -> service.resumeCluster().thenApply(was -> Reply.ok(new ResumedCluster(was)))));
-        return routes.map(route -> route.onLeader(Repeat.SAFE)).toList();
+        return Stream.concat(routes.map(route -> route.onLeader(Repeat.SAFE)), Stream.of(forget))
+                .toList();
     }
 
     private CompletableFuture<Reply<Source>> add(AddSourceRequest request) {
@@ -176,10 +182,8 @@ final class SourceChanges {
 
     private CompletableFuture<Reply<ForgottenTable>> forget(String name, ForgetTableRequest request) {
         TableName table = BackfillApi.checkedTable(request.table());
-        return service.forget(
-                        name,
-                        table,
-                        filters.publication(name).capture().unnamedTables().contains(table.text()))
+        return service.tables()
+                .forget(name, table, tables -> filters.consumersNaming(name, tables))
                 .thenApply(done ->
                         Reply.ok(new ForgottenTable(table.text(), done.known())).withLogIndex(done.logIndex()));
     }

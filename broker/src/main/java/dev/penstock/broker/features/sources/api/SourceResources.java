@@ -8,7 +8,6 @@ import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Refused;
-import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
@@ -29,22 +28,22 @@ import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.replicator.postgres.publication.ColumnList;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
-import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
-import dev.penstock.storage.model.TablePattern;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** The section {@code sources} of a resource file. It leaves out the sources of the nodes' configuration. */
+/** The section {@code sources} of a resource file. Of the source in the nodes' configuration it has only a {@link ConfiguredEntry}. */
 public record SourceResources(AppliedState state, SourceService sources, FilterCheck publications, StoredValues values)
         implements ResourceStore {
 
@@ -60,11 +59,9 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                             "The name of the source and of its stream.")
                     .required(),
             Member.of(
-                            "url",
-                            Member.text(
-                                    url -> SourceSetups.connection(url).url().text()),
-                            "The connection string.")
-                    .required(),
+                    "url",
+                    Member.text(url -> SourceSetups.connection(url).url().text()),
+                    "The connection string. It is required, unless the source is that of the nodes' configuration."),
             Member.of("password", ValueType.text("PASSWORD"), "The password of the role.")
                     .secret(),
             Member.of(
@@ -85,6 +82,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                             Member.set(0, SourceRequests.MAX_TABLES, table -> table),
                             "The tables and patterns that the source stores. Those that the publication lacks are added to it.")
                     .byDefault(Member.array(List.of())),
+            ConfiguredEntry.ADDED_TABLES,
             ExcludedColumnsMember.SETTING,
             OldValuesMember.SETTING);
 
@@ -96,7 +94,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
 
         @Override
         public void normalize(ObjectNode source) {
-            if (source.hasNonNull("password") || source.hasNonNull("password_file")) {
+            if (!source.hasNonNull("url") || source.hasNonNull("password") || source.hasNonNull("password_file")) {
                 return;
             }
             ConnectionString url = ConnectionString.parse(source.path("url").asText());
@@ -110,7 +108,9 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         @Override
         public Map<String, String> defaults(JsonNode source, String defaultStream) {
             String name = source.path("name").asText();
-            return GroupNames.isValid(name) ? Map.of("slot", SourceSetups.defaultSlot(name)) : Map.of();
+            return GroupNames.isValid(name) && source.hasNonNull("url")
+                    ? Map.of("slot", SourceSetups.defaultSlot(name))
+                    : Map.of();
         }
     };
 
@@ -123,10 +123,18 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
             all = view.sources();
         }
         // The consumers of a configured source need today's names too.
-        all.stream().map(SourceState::name).filter(sources::isConfigured).forEach(publications::awaitRefresh);
-        return added.stream()
-                .filter(source -> !sources.isConfigured(source.name()))
-                .map(this::members)
+        List<String> configured = sources.configuredNames();
+        all.stream().map(SourceState::name).filter(configured::contains).forEach(publications::awaitRefresh);
+        return Stream.concat(
+                        configured.stream()
+                                .map(name -> Member.object()
+                                        .put("name", name)
+                                        .<ObjectNode>set(
+                                                OldValuesMember.NAME,
+                                                oldValues().read(name))),
+                        added.stream()
+                                .filter(source -> !configured.contains(source.name()))
+                                .map(this::members))
                 .toList();
     }
 
@@ -137,7 +145,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 .put("url", setup.url())
                 .put("slot", setup.slot())
                 .put("publication", setup.publication());
-        members.set("tables", Member.array(capturedTables(source)));
+        members.set("tables", Member.array(new TablesMember(sources, publications).read(source)));
         members.set(OldValuesMember.NAME, oldValues().read(source.name()));
         if (!setup.passwordFile().isEmpty()) {
             members.put("password_file", setup.passwordFile());
@@ -149,89 +157,39 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         return members;
     }
 
-    /** Leaves out the tables that the publication lacks, so that a plan shows them, and has those that it has gained. Waits for Postgres. */
-    private List<String> capturedTables(AddedSource source) {
-        publications.awaitRefresh(source.name());
-        Published published = publications.published(source.name());
-        List<String> own = source.setup().tables();
-        List<String> named = sources.configOf(source.name())
-                .map(config -> config.capture().get().tables())
-                .orElse(List.of());
-        List<String> listed = !named.isEmpty() && !named.contains("*.*")
-                ? named
-                : published.known() ? published.facts().listed() : sources.knownTables(source.name());
-        // A source without tables demands a publication that exists, which is better than one that differs from its
-        // owner's.
-        if (own.isEmpty()
-                && (!published.known()
-                        || published.facts().isRestricted()
-                        || listed.size() > SourceRequests.MAX_TABLES)) {
-            return own;
-        }
-        TableFilter selected = new TableFilter(own);
-        Stream<String> gained = listed.stream()
-                .filter(table -> own.isEmpty()
-                        || TablePattern.parse(table)
-                                .name()
-                                .filter(selected::wants)
-                                .isEmpty());
-
-        return Stream.concat(own.stream(), gained)
-                .filter(table -> isPublished(source.name(), table))
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    private boolean isPublished(String source, String table) {
-        return TablePattern.parse(table)
-                .name()
-                .filter(name -> publications.isLeftOut(source, name))
-                .isEmpty();
-    }
-
     @Override
     public Resource exported(Resource stored) {
         ObjectNode members = stored.members().deepCopy();
+        boolean isConfigured = sources.isConfigured(stored.name());
+        SourceDefinition definition = sources.definitionOf(stored.name());
+        members.set(ExcludedColumnsMember.NAME, ExcludedColumnsMember.stored(definition));
+        if (isConfigured) {
+            members.set(ConfiguredEntry.ADDED, Member.array(definition.addedTables()));
+        }
         try {
-            sources.doctor()
-                    .listing(stored.name())
-                    .orTimeout(LISTING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .join()
-                    .ifPresent(listing -> {
-                        members.set("tables", Member.array(presentTables(stored.texts("tables"), listing)));
-                        members.set(ExcludedColumnsMember.NAME, ExcludedColumnsMember.json(listing.excluded()));
-                    });
+            ColumnList.Listing listing =
+                    soon(sources.doctor().listing(stored.name())).orElse(null);
+            if (listing != null && isConfigured) {
+                members.set(
+                        ConfiguredEntry.ADDED,
+                        Member.array(soon(sources.tables().beyondOwnList(stored.name()))));
+            } else if (listing != null) {
+                members.set("tables", Member.array(TablesMember.exported(stored.texts("tables"), listing)));
+            }
+            if (listing != null && !(isConfigured && definition.excluded().isEmpty())) {
+                members.set(ExcludedColumnsMember.NAME, ExcludedColumnsMember.json(listing.excluded()));
+            }
         } catch (CompletionException unreachable) {
-            members.set(ExcludedColumnsMember.NAME, ExcludedColumnsMember.UNKNOWN);
+            // The file would create the publication of an added source, without the column lists that it may have.
+            if (!isConfigured) {
+                members.set(ExcludedColumnsMember.NAME, ExcludedColumnsMember.UNKNOWN);
+            }
         }
         return stored.with(members);
     }
 
-    /** A file has no row filters, so it must not create a publication in the place of one that has them. */
-    private static List<String> presentTables(List<String> captured, ColumnList.Listing listing) {
-        if (captured.isEmpty() || listing.filtersRows()) {
-            return List.of();
-        }
-        List<TableName> listed = new TableFilter(listing.tables()).named();
-        List<String> schemas = new TableFilter(listing.tables())
-                .patterns().stream().flatMap(whole -> whole.schema().stream()).toList();
-        List<TablePattern> patterns = new TableFilter(captured)
-                .patterns().stream()
-                        .filter(pattern -> listed.stream().anyMatch(pattern::matches)
-                                || schemas.stream()
-                                        .anyMatch(schema -> pattern.hasAnyTable() && pattern.matchesSchema(schema)))
-                        .toList();
-        Stream<String> others = listing.tables().stream()
-                .filter(table -> captured.contains(table)
-                        || TablePattern.parse(table)
-                                .name()
-                                .filter(name -> patterns.stream().anyMatch(pattern -> pattern.matches(name)))
-                                .isEmpty());
-        return Stream.concat(patterns.stream().map(TablePattern::text), others)
-                .distinct()
-                .sorted()
-                .toList();
+    private static <T> T soon(CompletableFuture<T> ofDatabase) {
+        return ofDatabase.orTimeout(LISTING_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     /** A file need not name the tables that the publication has gained in another way, or the defaults that the source was created with. */
@@ -246,6 +204,9 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 "tables",
                 Member.array(
                         present.texts("tables").stream().filter(named::contains).toList()));
+        if (sources.isConfigured(present.name())) {
+            members.set(ConfiguredEntry.ADDED, Member.array(configured().present(wanted)));
+        }
         if (Stream.of("tables", ExcludedColumnsMember.NAME)
                 .allMatch(name -> members.path(name).equals(wanted.members().path(name)))) {
             return present.with(members);
@@ -263,8 +224,16 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
 
     @Override
     public void check(Change change, Checks checks) {
-        checks.warn(
-                sources.preview(described(change.resource()), newTables(change)).join());
+        Resource source = change.resource();
+        if (source.named().contains("url")) {
+            checks.require(
+                    source.texts(ConfiguredEntry.ADDED).isEmpty(),
+                    ConfiguredEntry.ADDED,
+                    "this is only for the source of the nodes' configuration; name these tables in 'tables'");
+            checks.warn(sources.preview(described(source), newTables(change)).join());
+        } else if (!configured().check(change, checks)) {
+            return;
+        }
         checks.require(
                 newTables(change).isEmpty()
                         || !change.resource()
@@ -311,7 +280,11 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
             case UPDATE ->
                 change.effectsOfMembers(member -> switch (member) {
                     case "tables" ->
-                        "The source stores new tables, which are added to the publication, and stops storing those that are taken out.";
+                        change.resource().texts("tables").isEmpty()
+                                ? "The source stores its whole publication, also the tables that are taken out."
+                                : "The source stores new tables, which are added to the publication, and stops storing those that are taken out.";
+                    case ConfiguredEntry.ADDED ->
+                        "The source stores these tables too, which are added to the publication.";
                     case ExcludedColumnsMember.NAME ->
                         "The source stores no further value of these columns. A column that is excluded stays so.";
                     case OldValuesMember.NAME -> OldValuesMember.EFFECT;
@@ -334,11 +307,17 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
     private void writeSource(Change change, Run run) {
         Resource source = change.resource();
         leaveOutColumns(change, false);
-        if (run.unattended() && source.named().contains("slot")) {
+        if (sources.isConfigured(source.name())) {
+            configured().write(change);
+        } else if (run.unattended() && source.named().contains("slot")) {
             sources.addUnattended(described(source), newTables(change)).join();
         } else {
             sources.replace(described(source), newTables(change)).join();
         }
+    }
+
+    private ConfiguredEntry configured() {
+        return new ConfiguredEntry(sources, publications);
     }
 
     private OldValuesMember oldValues() {
@@ -352,6 +331,9 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
 
     /** Only a source whose slot the file names may adopt a slot that exists. */
     private static NewSource described(Resource source) {
+        if (!source.named().contains("url")) {
+            return ConfiguredEntry.described(source);
+        }
         ObjectNode members = source.members().deepCopy();
         keptDefaults(source).forEach(members::remove);
         if (!source.named().contains("slot")) {

@@ -3,6 +3,8 @@ package dev.penstock.broker.features.sources.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.base.ports.LocalLog;
+import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
@@ -11,6 +13,7 @@ import dev.penstock.replicator.gaps.AcceptedGap;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.BackfillState;
@@ -405,6 +408,21 @@ class SourcesApiTest extends OnTestNode {
             AddedSource stored = view.addedSources().get(0);
             assertThat(stored.setup().numeric()).isEmpty();
             assertThat(stored.settings().tags()).containsExactly(1, 2, 99);
+        }
+    }
+
+    @Test
+    void shouldSayThatOldValuesAreNotRememberedBeforeTheUpgradeIsFinalized() throws IOException {
+        // given
+        LocalLog log = new LocalLog(new Machine(LocalLog.emptyStore(11)));
+        try (TestNode old = TestNode.start("n1", new InMemoryGroups(log, 1));
+                RawClient connection = old.connect()) {
+            // when
+            RawClient.RawResponse response = connection.call(
+                    "POST", "/v1/sources/main/replica-identity", TestNode.ADMIN, "{\"tables\":[\"public.orders\"]}");
+
+            // then
+            assertThat(response.text()).contains("after you finalize");
         }
     }
 }
