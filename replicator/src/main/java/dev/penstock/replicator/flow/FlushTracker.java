@@ -1,7 +1,6 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceProbe.Health;
-import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.log.SourceLog;
 import dev.penstock.replicator.watch.HealthWatch;
 import dev.penstock.storage.model.Lsn;
@@ -13,7 +12,7 @@ final class FlushTracker {
     private Lsn durable;
     private Lsn confirmed;
     private boolean isWithheld;
-    private ReplicatedLog.@Nullable BackupHold hold;
+    private SourceLog.@Nullable BackupHold hold;
     private HealthWatch.@Nullable Seen seen;
 
     /** @param bound confirmed bound in the log */
