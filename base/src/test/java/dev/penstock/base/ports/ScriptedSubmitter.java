@@ -33,6 +33,12 @@ public final class ScriptedSubmitter implements CommandSubmitter {
         scripted = true;
     }
 
+    /** From now on every call waits for this result. */
+    public void hold(CompletableFuture<SubmitResult> result) {
+        script = () -> result;
+        scripted = true;
+    }
+
     public void repair() {
         scripted = false;
     }

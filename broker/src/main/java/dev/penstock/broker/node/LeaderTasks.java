@@ -124,11 +124,11 @@ public final class LeaderTasks implements AutoCloseable {
         }
     }
 
-    /** Completes when the sources are read as the log names them. */
+    /** Completes when the sources are read as the log names them, and what was read otherwise is stored. */
     public synchronized CompletableFuture<Void> followed() {
         return scheduler.isShutdown()
                 ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.runAsync(this::follow, scheduler);
+                : CompletableFuture.runAsync(this::follow, scheduler).thenCompose(followed -> sources.settled());
     }
 
     @Override

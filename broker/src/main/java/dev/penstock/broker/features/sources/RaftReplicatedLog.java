@@ -65,6 +65,8 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     /** The last feature level that was read. A level never falls. */
     private volatile int featureLevel;
 
+    private volatile CompletableFuture<?> lastProposal = CompletableFuture.completedFuture(null);
+
     public RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term) {
         this(source, submitter, state, term, SlotGuard.NONE, any -> Integer.MAX_VALUE);
     }
@@ -87,6 +89,17 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 view -> view.source(source)
                         .map(of -> view.backfills(of.streamId()))
                         .orElse(List.of()));
+    }
+
+    /** Completes when all that was proposed for the stream so far is applied or has failed. */
+    CompletableFuture<?> settled() {
+        return lastProposal.handle((result, failure) -> this);
+    }
+
+    private CompletableFuture<CommandSubmitter.SubmitResult> propose(Command command) {
+        CompletableFuture<CommandSubmitter.SubmitResult> proposal = submitter.append(command, term);
+        lastProposal = proposal;
+        return proposal;
     }
 
     @Override
@@ -141,23 +154,20 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Outcome> raiseBound(SourcePosition previous, Lsn bound) {
-        return submitter
-                .append(new Command.SourceBound(streamId(), previous, bound), term)
+        return propose(new Command.SourceBound(streamId(), previous, bound))
                 .handle((result, failure) -> outcomeOf(reply(result, failure)));
     }
 
     /** Behind the appends that were proposed before, which it is compared with. */
     @Override
     public CompletableFuture<Outcome> recordTimeline(SourcePosition previous, int timeline) {
-        return submitter
-                .append(new Command.SourceTimeline(streamId(), previous, timeline), term)
+        return propose(new Command.SourceTimeline(streamId(), previous, timeline))
                 .handle((result, failure) -> outcomeOf(reply(result, failure)));
     }
 
     @Override
     public CompletableFuture<AppendOutcome> append(EventBatch batch) {
-        return submitter
-                .append(new Command.Append(streamId(), BatchCodec.encode(batch)), term)
+        return propose(new Command.Append(streamId(), BatchCodec.encode(batch)))
                 .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
     }
 
@@ -165,13 +175,13 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     public CompletableFuture<AppendOutcome> append(List<TableVersion> versions, EventBatch batch) {
         Command command = new VersionCommand.AppendVersions(
                 streamId(), batch.header().previous(), versions, BatchCodec.encode(batch));
-        return submitter.append(command, term).handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
+        return propose(command).handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
     }
 
     @Override
     public CompletableFuture<Outcome> recordVersions(SourcePosition previous, List<TableVersion> versions) {
         Command command = new VersionCommand.AppendVersions(streamId(), previous, versions, new byte[0]);
-        return submitter.append(command, term).handle((result, failure) -> outcomeOf(reply(result, failure)));
+        return propose(command).handle((result, failure) -> outcomeOf(reply(result, failure)));
     }
 
     @Override
@@ -187,7 +197,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         SourceState now = state().orElseThrow();
         Command command = new Command.ResumeSource(
                 now.streamId(), previous, epoch, now.slot(), systemId, timeline, consistentPoint);
-        return submitter.append(command, term).handle((result, failure) -> outcomeOf(reply(result, failure)));
+        return propose(command).handle((result, failure) -> outcomeOf(reply(result, failure)));
     }
 
     @Override
@@ -300,16 +310,13 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<AppendOutcome> append(Chunk chunk, EventBatch rows) {
-        return submitter
-                .append(command(chunk, BatchCodec.encode(rows)), term)
+        return propose(command(chunk, BatchCodec.encode(rows)))
                 .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
     }
 
     @Override
     public CompletableFuture<Outcome> advance(Chunk chunk) {
-        return submitter
-                .append(command(chunk, new byte[0]), term)
-                .handle((result, failure) -> outcomeOf(reply(result, failure)));
+        return propose(command(chunk, new byte[0])).handle((result, failure) -> outcomeOf(reply(result, failure)));
     }
 
     @Override
@@ -334,8 +341,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Outcome> diverge() {
-        return submitter
-                .append(new HistoryCommand.Diverge(streamId()), term)
+        return propose(new HistoryCommand.Diverge(streamId()))
                 .handle((result, failure) -> outcomeOf(reply(result, failure)));
     }
 
@@ -358,10 +364,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<AppendOutcome> stop(String reason, EventBatch gap) {
-        return submitter
-                .append(
-                        new Command.StopSource(streamId(), gap.header().previous(), reason, BatchCodec.encode(gap)),
-                        term)
+        return propose(new Command.StopSource(streamId(), gap.header().previous(), reason, BatchCodec.encode(gap)))
                 .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
     }
 

@@ -47,15 +47,18 @@ public final class SourceReaders implements SourceView {
     private final SlotGuard guard;
     private final ToIntFunction<BackfillState> pace;
     private volatile List<Reading> readings = List.of();
+    private volatile CompletableFuture<Void> endedReaders = CompletableFuture.completedFuture(null);
 
     /**
      * @param replicator empty while the source is paused
+     * @param log that of the replicator
      * @param paused present only while it is
      * @param emitter sends messages into its database, also while it is paused: they arrive when it is read again
      */
     private record Reading(
             ConfiguredSource source,
             Optional<Replicator> replicator,
+            Optional<RaftReplicatedLog> log,
             Optional<PausedSlot> paused,
             MessageEmitter emitter)
             implements AutoCloseable {
@@ -235,6 +238,7 @@ public final class SourceReaders implements SourceView {
                         "Source {} has changed: its reader ends",
                         reading.source().name());
                 reading.close();
+                reading.log().ifPresent(log -> endedReaders = CompletableFuture.allOf(endedReaders, log.settled()));
             }
         }
         for (ConfiguredSource source : wanted) {
@@ -245,17 +249,21 @@ public final class SourceReaders implements SourceView {
         readings = List.copyOf(kept);
     }
 
+    /** Completes when no reader that has ended can add an event, which may have a column that is excluded by now. */
+    public CompletableFuture<Void> settled() {
+        return endedReaders;
+    }
+
     private Reading started(ConfiguredSource source, long term) {
-        Optional<Replicator> replicator = Optional.empty();
-        Optional<PausedSlot> paused = Optional.empty();
+        MessageEmitter emitter = SourceEmitter.open(source.config());
         if (source.paused()) {
-            paused = Optional.of(new PausedSlot(source.config(), source.bound(), term, state.history()));
-        } else {
-            RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, guardOf(source), pace);
-            replicator = Optional.of(new Replicator(source.config(), log, term));
-            replicator.get().start();
+            PausedSlot slot = new PausedSlot(source.config(), source.bound(), term, state.history());
+            return new Reading(source, Optional.empty(), Optional.empty(), Optional.of(slot), emitter);
         }
-        return new Reading(source, replicator, paused, SourceEmitter.open(source.config()));
+        RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, guardOf(source), pace);
+        Replicator replicator = new Replicator(source.config(), log, term);
+        replicator.start();
+        return new Reading(source, Optional.of(replicator), Optional.of(log), Optional.empty(), emitter);
     }
 
     /** A source can be added to the configuration after the first start, when no node checks it any more. */

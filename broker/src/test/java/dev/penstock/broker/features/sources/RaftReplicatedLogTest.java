@@ -3,6 +3,7 @@ package dev.penstock.broker.features.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.ports.ScriptedSubmitter;
@@ -48,6 +49,22 @@ class RaftReplicatedLogTest {
             batch.endTransaction(new Lsn(300));
         }
         return batch.build();
+    }
+
+    @Test
+    void shouldBeSettledOnlyWhenItsLastAppendHasEnded() {
+        ScriptedSubmitter slow = new ScriptedSubmitter(log);
+        CompletableFuture<CommandSubmitter.SubmitResult> commit = new CompletableFuture<>();
+        slow.hold(commit);
+        RaftReplicatedLog reader =
+                new RaftReplicatedLog("main", slow, log, log.leadership().term());
+
+        assertThat(reader.append(batch(true))).isNotDone();
+        assertThat(reader.settled()).isNotDone();
+
+        commit.completeExceptionally(
+                new CommandSubmitter.SubmitFailed(CommandSubmitter.SubmitFailed.Reason.NOT_LEADER, "deposed"));
+        assertThat(reader.settled()).isCompleted();
     }
 
     @Test
