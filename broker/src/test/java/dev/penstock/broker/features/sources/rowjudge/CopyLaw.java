@@ -107,7 +107,9 @@ record CopyLaw(Subject subject, Selection selection, Inbox inbox) {
             JsonNode got = copy.getOrDefault(column, Api.JSON.missingNode());
             boolean isExcused = !history.sends(column)
                     || history.isRewritten(column)
-                    || (got.isMissingNode() && Column.LARGE.contains(column) && history.isMigratedAfter(last));
+                    || (got.isMissingNode()
+                            && (Column.LARGE.contains(column) || column == Column.SECRET)
+                            && history.maySeemMigratedAfter(last));
             if (!isExcused && !got.equals(value)) {
                 subject.report(
                         Violation.Law.COPIES,

@@ -15,6 +15,7 @@ final class TableHistory {
     private final Map<Column, Long> lastChangeBeforeDrop = new EnumMap<>(Column.class);
     private boolean isAlwaysFull;
     private boolean mayHaveDoubts;
+    private boolean wasRewritten;
     private long lastChangeBeforeMigration = -1;
     private long excludedFromOffset;
 
@@ -43,7 +44,8 @@ final class TableHistory {
                 migration.rewritten().forEach(column -> lastChangeBeforeDrop.put(column, lastChange));
             }
             case RENAME_COLUMN, ADD_COLUMN -> mayHaveDoubts |= hasRows;
-            case REWRITE, FULL_PARTITION -> {}
+            case REWRITE -> wasRewritten = true;
+            case FULL_PARTITION -> {}
         }
     }
 
@@ -76,6 +78,11 @@ final class TableHistory {
 
     boolean isDroppedAfter(Column column, Change change) {
         return lastChangeBeforeDrop.getOrDefault(column, -1L) >= change.number();
+    }
+
+    /** Postgres does not say whether a rewrite came before a change or after it. */
+    boolean maySeemMigratedAfter(Change change) {
+        return wasRewritten || isMigratedAfter(change);
     }
 
     boolean isMigratedAfter(Change change) {
