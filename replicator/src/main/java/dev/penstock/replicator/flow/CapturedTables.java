@@ -164,13 +164,13 @@ final class CapturedTables {
                 .orElse(0L);
         TableVersions.Exclusion exclusion = exclusions.get(stored.oid());
         if (exclusion == null) {
-            return new ToastTable(stored, table.identity(), versions.attributesOf(stored), Set.of(), membership);
+            return new ToastTable(stored, table.identity(), () -> versions.attributesOf(stored), Set.of(), membership);
         }
         Projection projection = exclusion.projection();
         return new ToastTable(
                 projection.sent(),
                 table.identity().stream().map(projection::sentIndex).toList(),
-                exclusion.numbers(),
+                () -> versions.attributesOf(projection.sent()),
                 projection.dropped(),
                 membership);
     }

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.toast;
 
+import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.ValueRequest;
 import dev.penstock.replicator.pgoutput.PgOutputMessage.RowChange;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -14,14 +15,21 @@ import java.util.stream.IntStream;
  * A table as Postgres has announced it. Columns are given by their indexes in that announcement.
  *
  * @param key the columns by which the stream follows a row
- * @param numbers for each column the attribute numbers that it may have in the catalog
+ * @param attributes asked only when queries see the present transaction
  * @param unwanted the columns that are never read, and never called unread
  * @param membership the {@linkplain TableOrigin.Terms#membership digest} of its entries in the publication, as its present version has it
  */
 public record ToastTable(
-        Relation relation, List<Integer> key, List<List<Integer>> numbers, Set<Integer> unwanted, long membership) {
+        Relation relation, List<Integer> key, Attributes attributes, Set<Integer> unwanted, long membership) {
 
-    List<ValueRequest.Column> columns() {
+    @FunctionalInterface
+    public interface Attributes {
+        /** Returns for each column the numbers that it may have in the catalog. */
+        List<List<Integer>> numbers() throws SourceFault;
+    }
+
+    List<ValueRequest.Column> columns() throws SourceFault {
+        List<List<Integer>> numbers = attributes.numbers();
         return IntStream.range(0, relation.columns().size())
                 .mapToObj(i -> new ValueRequest.Column(
                         relation.columns().get(i), i < numbers.size() ? numbers.get(i) : List.of()))
@@ -45,6 +53,6 @@ public record ToastTable(
     ToastTable without(Set<Integer> columns) {
         Set<Integer> all = new HashSet<>(unwanted);
         all.addAll(columns);
-        return new ToastTable(relation, key, numbers, all, membership);
+        return new ToastTable(relation, key, attributes, all, membership);
     }
 }

@@ -57,7 +57,6 @@ record ExcludedAttributes(
         }
         return new TableVersions.Exclusion(
                 new Projection(relation, dropped, primaryKey),
-                numbers,
                 last.filter(_ -> settled.size() < inKey.size()).map(TableVersion::key));
     }
 

@@ -43,11 +43,8 @@ public final class TableVersions {
         EVENTS
     }
 
-    /**
-     * @param numbers for each column that Postgres has sent, the numbers that it may have in the catalog
-     * @param earlierKey present if an excluded column has become a part of the primary key only after the announcement
-     */
-    public record Exclusion(Projection projection, List<List<Integer>> numbers, Optional<List<String>> earlierKey) {}
+    /** @param earlierKey present if an excluded column has become a part of the primary key only after the announcement */
+    public record Exclusion(Projection projection, Optional<List<String>> earlierKey) {}
 
     /** The transaction of a marker, which has no events of its own. */
     public record Marker(SourcePosition at, long commitMicros, int xid, Lsn end) {}
@@ -60,7 +57,7 @@ public final class TableVersions {
     private final Map<Integer, TableRenderer> renderers = new HashMap<>();
 
     /** By oid, for the columns of the last announcement. */
-    private final Map<Integer, List<List<Integer>>> attributes = new HashMap<>();
+    private final Map<Integer, AnnouncedAttributes> attributes = new HashMap<>();
 
     /** By oid, the version that the next events of each announced table get. */
     private final Map<Integer, TableVersion> present = new HashMap<>();
@@ -95,22 +92,24 @@ public final class TableVersions {
         if (table.version() == TableVersion.NONE) {
             Relation relation = table.relation();
             CatalogView view = session.describeAfter(xid, relation);
+            attributes.put(relation.oid(), new AnnouncedAttributes(session, known.at(view, relation.oid()), xid, view));
             Sighting seen = new Sighting(relation, table.keyColumns(), view, at.commitLsn(), commitMicros, xid);
             Migration migration = known.compare(seen);
             TableVersion version = apply(migration, at, commitMicros, xid, nowNanos);
             table.setVersion(version.number());
             present.put(relation.oid(), version);
             renderers.put(relation.oid(), table);
-            attributes.put(relation.oid(), migration.after().origin().attributes());
+
             known.described(relation.oid(), view);
             seen.shape().flatMap(shape -> preview(shape, view)).ifPresent(this::add);
             previewRelatives(migration);
         }
     }
 
-    /** Returns for each column of an announced table the numbers that it may have in the catalog. It follows {@link #before}. */
-    public List<List<Integer>> attributesOf(Relation relation) {
-        return attributes.getOrDefault(relation.oid(), List.of());
+    /** Returns for each column that Postgres has sent the numbers that it may have in the catalog. It follows {@link #before}. */
+    public List<List<Integer>> attributesOf(Relation sent) throws SourceFault {
+        AnnouncedAttributes announced = attributes.get(sent.oid());
+        return announced == null ? List.of() : announced.numbers(sent);
     }
 
     /** Returns the version that the next events of an announced table get. It follows {@link #before}. */

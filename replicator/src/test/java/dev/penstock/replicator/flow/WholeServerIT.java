@@ -160,7 +160,7 @@ class WholeServerIT extends PostgresTestBase {
     @ValueSource(strings = {"nobody", "2 (*)"})
     void shouldReadNoValueFromBeforeAnInvisibleChange(String standbys) throws Exception {
         source.sql(
-                "alter table t add body text; alter table t alter body set storage external",
+                "alter table t add draft text; alter table t alter draft set storage external",
                 "insert into t values (1, 0, repeat('a', 4000))",
                 "create publication penstock for table t");
         Replicator replicator = source.start(source.config().withOptions(CaptureSettings.OF_NEW_SOURCE), source.log, 1);
@@ -172,8 +172,9 @@ class WholeServerIT extends PostgresTestBase {
             waiting = writers.submit(() -> {
                 try (Connection connection = source.connect();
                         Statement statement = connection.createStatement()) {
-                    return statement.execute(
-                            "insert into t values (2, 0); update t set body = repeat('b', 4000); update t set v = 1 where id = 1");
+                    // The catalog cannot tell the number of the renamed column when Postgres announces it.
+                    return statement.execute("alter table t rename draft to body; insert into t values (2, 0);"
+                            + " update t set body = repeat('b', 4000); update t set v = 1 where id = 1");
                 }
             });
             source.events(waits ? 2 : 4);
