@@ -24,6 +24,6 @@ public final class DeadLetterRules {
                 "The " + Words.called(group) + " has " + Words.count(group.deadLetters(), "dead letter") + ".",
                 "Fix the cause that `penstock dead-letters list " + group.name()
                         + "` shows, then run `penstock dead-letters redrive " + group.name() + "`, or delete them with"
-                        + " `penstock dead-letters purge " + group.name() + "`.");
+                        + " `penstock dead-letters purge " + group.name() + " --all`.");
     }
 }
