@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
@@ -94,19 +95,21 @@ public final class OldValuesOption {
      * @param refusal the message with which a script fails that has not confirmed them
      */
     public void take(Session session, List<Step> steps, String refusal) {
+        Optional<Terminal> person = session.cli().terminal().get();
+        if (!given && person.isPresent()) {
+            // It has the other ways out, such as removing the rows that leave a filter.
+            refusal.lines().forEach(line -> say(session.err(), line));
+        }
         show(session.err(), steps);
         requireOwner(steps, refusal);
         if (!given) {
-            Terminal person = session.cli()
-                    .terminal()
-                    .get()
-                    .orElseThrow(() -> new CommandFailed(
+            String answer = person.orElseThrow(() -> new CommandFailed(
                             ExitCode.USAGE,
                             refusal,
-                            "to run the statements above and go on, repeat this command with --old-values"));
-            if (!person.ask("Run this, and go on? [y/N] ").strip().matches("(?i)y(es)?")) {
-                throw new CommandFailed(
-                        ExitCode.FAILURE, "not confirmed, so the replica identity stays as it is\n" + refusal, "");
+                            "to run the statements above and go on, repeat this command with --old-values"))
+                    .ask("Run this, and go on? [y/N] ");
+            if (!answer.strip().matches("(?i)y(es)?")) {
+                throw new CommandFailed(ExitCode.FAILURE, "not confirmed, so the replica identity stays as it is", "");
             }
         }
         for (Step step : steps) {

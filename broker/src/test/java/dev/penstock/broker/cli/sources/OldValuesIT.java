@@ -144,7 +144,9 @@ class OldValuesIT {
                 .contains("exit 0");
 
         assertThat(script(command)).contains("exit 2", "RISK_NOT_ACCEPTED", "--old-values", "There is no estimate");
-        assertThat(answering("n", command)).contains("exit 1", "not confirmed");
+        assertThat(answering("n", command))
+                .containsSubsequence("RISK_NOT_ACCEPTED", "REPLICA IDENTITY FULL;")
+                .contains("exit 1", "not confirmed");
         assertThat(identity(table)).isEqualTo("d");
 
         assertThat(answering("y", command))
