@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -101,6 +102,7 @@ class ContextDestinationsIT {
     @Test
     void shouldSendTheTraceAsHeadersOfAWebhook() throws Exception {
         String parent = "00-" + "ab".repeat(16) + "-" + "cd".repeat(8) + "-01";
+        cluster.postgres().execute("grant select on notes to " + TestCluster.ROLE);
         try (TestEndpoint endpoint = new TestEndpoint()) {
             create(
                     "/v1/webhooks",

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -182,8 +183,8 @@ class FiltersAgainstSqlIT {
         drain("web");
 
         assertThat(warnings)
-                .as("the source reads such values unless their row is gone")
-                .isEmpty();
+                .singleElement(STRING)
+                .contains("record.doc", "needs SELECT on it", "replica-identity --table shop.by_key");
         await().atMost(TestCluster.TIMEOUT)
                 .untilAsserted(() -> assertThat(client.json("/v1/alerts"))
                         .contains("column doc of shop.by_key", "replica-identity --table shop.by_key")

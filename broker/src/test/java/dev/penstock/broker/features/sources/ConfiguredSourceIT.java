@@ -19,10 +19,7 @@ class ConfiguredSourceIT {
     @Test
     void shouldCreateNothingForANewSourceThatBreaksARule() throws Exception {
         try (TestPostgres postgres = TestPostgres.started()) {
-            postgres.execute(
-                    "create table orders (id int primary key)",
-                    "create table passwords (id int primary key)",
-                    "create publication shop for table orders, passwords");
+            postgres.execute("create unlogged table orders (id int primary key)");
             SourceConfig shop = new SourceConfig(
                     "shop",
                     postgres.jdbcUrl(),
