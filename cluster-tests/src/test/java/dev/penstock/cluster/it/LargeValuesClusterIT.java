@@ -96,7 +96,7 @@ class LargeValuesClusterIT {
                 .on(STREAM)
                 .ofTables(List.of("public.videos"))
                 .accepting("missing_old_values", "missing_large_values")
-                .matching("record.body == 'none'"));
+                .matching("string(record.body) == 'none'"));
         source.execute("insert into owners values (1, 0), (2, 0)");
     }
 
