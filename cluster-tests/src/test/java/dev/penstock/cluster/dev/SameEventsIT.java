@@ -48,6 +48,7 @@ class SameEventsIT {
             create table old_notes (primary key (id)) inherits (notes);
             create table sessions (id int primary key)
             """;
+    private static final String ROOT_NAMES = "create publication penstock with (publish_via_partition_root = true)";
     private static final String DROP = "drop table orders, visits, notes, old_notes, sessions";
     private static final Map<String, Integer> COUNTS = Map.of("changes", 5, "reminders", 1);
 
@@ -67,8 +68,8 @@ class SameEventsIT {
     void shouldGiveATestTheEventsOfProduction(TestCluster cluster) throws Exception {
         TestPostgres postgres = cluster.postgres();
         postgres.execute("create database shop", "create database test_shop");
-        postgres.executeIn("shop", CREATE, "create publication penstock with (publish_via_partition_root = true)");
-        postgres.executeIn("test_shop", CREATE);
+        postgres.executeIn("shop", CREATE, ROOT_NAMES);
+        postgres.executeIn("test_shop", CREATE, ROOT_NAMES);
         String file = FILE.formatted(cluster.stream(), postgres.url("postgres", "shop"));
         Map<String, List<String>> expected = inProduction(cluster, file);
         assertThat(expected.toString())
@@ -98,7 +99,7 @@ class SameEventsIT {
     void shouldSayWhenARoleWithoutTheTriggerCannotGiveThem(TestCluster cluster) throws Exception {
         TestPostgres postgres = cluster.postgres();
         postgres.execute("create role app login replication password 'secret'", "create database test_shop owner app");
-        postgres.executeIn("test_shop", "set role app", CREATE);
+        postgres.executeIn("test_shop", "set role app", CREATE, ROOT_NAMES);
         String file =
                 FILE.formatted("shop", "unused").replace("[\"public.*\"]", "[\"public.*\"], \"actions\": [\"insert\"]");
 
