@@ -150,7 +150,7 @@ final class Reader implements AutoCloseable {
     List<JsonNode> events() throws IOException {
         List<JsonNode> all = new ArrayList<>(received);
         for (TestEndpoint.Request request : endpoint.requests()) {
-            all.addAll(Api.JSON.readTree(request.body()).findParents("action"));
+            Api.JSON.readTree(request.body()).forEach(all::add);
         }
         return all;
     }
