@@ -129,6 +129,18 @@ final class Audience implements AutoCloseable {
     void begin(Machine at) throws IOException, InterruptedException {
         firstOffset = cluster.rig().logEnd();
         changes.start();
+        long start = System.nanoTime();
+        List<Listener> elsewhere;
+        // A client leaves a node that is silent for a second, as a node is whose code is still being compiled.
+        do {
+            settleAt(at);
+            elsewhere = streamsNotAt(at);
+        } while (!elsewhere.isEmpty() && StatusCheck.since(start).compareTo(PATIENCE) < 0);
+        assertThat(elsewhere).as("the streams that do not stay at %s", at).isEmpty();
+        changes.forget();
+    }
+
+    private void settleAt(Machine at) throws IOException, InterruptedException {
         moveTo(at);
         await(moving::isEmpty);
         assertThat(moving).as("the consumers that have not moved to %s", at).isEmpty();
@@ -136,14 +148,15 @@ final class Audience implements AutoCloseable {
         assertThat(awaitChanges(1) && awaitChanges(20))
                 .as("the consumers get rows before the fault: %s", outcomes())
                 .isTrue();
+    }
+
+    private List<Listener> streamsNotAt(Machine at) throws IOException, InterruptedException {
         String connections = Shell.run(
                 "ss", "--tcp", "--numeric", "--processes", "dst", at.spec().host());
-        programs.forEach((listener, program) -> {
-            if (listener.role() == Listener.Role.STREAM) {
-                assertThat(connections).as("%s reads at %s", listener, at).contains("pid=" + program.pid() + ",");
-            }
-        });
-        changes.forget();
+        return programs.keySet().stream()
+                .filter(listener -> listener.role() == Listener.Role.STREAM)
+                .filter(listener -> !connections.contains("pid=" + programs.get(listener).pid() + ","))
+                .toList();
     }
 
     /** Gives the consumers the addresses of the present members, with this one first. */
