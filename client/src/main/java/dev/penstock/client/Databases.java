@@ -150,9 +150,9 @@ public final class Databases {
     }
 
     /**
-     * Leaves columns out of the publication of a source, if that does not harm the application. Their values then never reach Penstock.
+     * Excludes columns from a source, which then stores none of their values. Postgres still sends them, and earlier events keep theirs.
      *
-     * @param as null = the role of the source
+     * @param as has no effect, because nothing changes in Postgres
      * @param dryRun true to change nothing
      */
     public ExcludedColumns excludeColumns(
@@ -166,7 +166,7 @@ public final class Databases {
     }
 
     /**
-     * Publishes columns that the publication of a source leaves out. Earlier events stay without them.
+     * Stores columns again that a source or its publication leaves out. Earlier events stay without them.
      *
      * @param as null = the role of the source
      * @param dryRun true to change nothing

@@ -102,7 +102,7 @@ final class KeyHistory {
         announced.put(relation.oid(), relation);
     }
 
-    /** Forgets what precedes the present change. If it has not come as far as that, it begins anew there. */
+    /** Forgets what precedes the present change. If it has not come as far as that, it starts over there. */
     void advanceTo(ToastTable table, LackingChange present) {
         ends.advanceTo(present.place());
         committed.values().removeIf(page -> page.lastPlace < present.place());

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record RecentAlterations(TableShape table, Snapshot seenIn, List<Alteration> all) {
     enum Kind {
-        /** ALTER TABLE has written the rows anew. It makes a new TOAST table, which TRUNCATE, VACUUM FULL and CLUSTER do not. */
+        /** ALTER TABLE has rewritten the rows. It makes a new TOAST table, which TRUNCATE, VACUUM FULL and CLUSTER do not. */
         REWRITE,
         ATTRIBUTE,
         ATTACHMENT,
