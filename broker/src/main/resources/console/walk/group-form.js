@@ -25,8 +25,12 @@ export const DEFAULTS = {
 
 /** @typedef {typeof DEFAULTS} Fields @typedef {(change: Partial<Fields>) => void} Setter */
 
-/** @param {string | undefined} table one that the address names @returns {Fields} */
-export const firstFields = (table) => (table ? {...DEFAULTS, filter: {tables: [table]}, start: 'rows'} : DEFAULTS);
+/**
+ * The reader of a timer begins with its stored firings, because a row that has not fired is no work for it.
+ * @param {string | undefined} table one that the address names @returns {Fields}
+ */
+export const firstFields = (table) =>
+    (table ? {...DEFAULTS, filter: {tables: [table]}, start: table.startsWith('timers.') ? 'earliest' : 'rows'} : DEFAULTS);
 
 /**
  * The fields of a new group, which Back and a reload keep. The settings of a destination can hold secrets, so of the fields beside those

@@ -157,11 +157,13 @@ final class DocumentWriter {
                 : forms.updated(found, JsonDocument.EMPTY.bytes());
     }
 
-    /** Reads documents for a backfill, which may be for one group only. */
+    /** Reads documents for a backfill, which may be for one group only. Of a timer it returns only the rows that have fired. */
     Chunk copy(List<List<String>> keys, RateLimiter limiter, long nowNanos) throws SourceFault, BackfillRefused {
         List<DocumentSource.Document> documents = read(keys, limiter, nowNanos);
         List<ChangeEvent> events = documents.stream()
                 .flatMap(document -> document.found().stream())
+                .filter(found -> fired.map(rows -> rows.hasFired(forms.keyOf(found), found))
+                        .orElse(true))
                 .toList();
         if (progress.sent().set() != 0 && fired.isEmpty()) {
             // Otherwise a document that changes back would look unchanged, although some readers have got this state.

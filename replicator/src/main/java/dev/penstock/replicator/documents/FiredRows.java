@@ -40,9 +40,7 @@ record FiredRows(Timer timer, List<String> keyColumns, Progress progress) {
 
     /** Decides again, because the row may have changed since {@link #unfired}. The caller stores the event with the row's state. */
     Optional<ChangeEvent> fire(List<String> key, ChangeEvent found) {
-        Firing firing = firing(
-                key,
-                Instant.parse(JsonSlice.of(found.record()).member(Timer.DUE_AT).text()));
+        Firing firing = firing(key, dueOf(found));
         store(key, firing.state());
         if (firing.isAlarming()) {
             progress.noteAlarmingFiring();
@@ -50,6 +48,15 @@ record FiredRows(Timer timer, List<String> keyColumns, Progress progress) {
         return firing.isSent()
                 ? Optional.of(DocumentEvents.as(Action.INSERT, found).build())
                 : Optional.empty();
+    }
+
+    /** Returns whether a backfill may send the row. One that has yet to fire reaches its readers as a firing. */
+    boolean hasFired(List<String> key, ChangeEvent found) {
+        return firing(key, dueOf(found)).hasFired();
+    }
+
+    private static Instant dueOf(ChangeEvent found) {
+        return Instant.parse(JsonSlice.of(found.record()).member(Timer.DUE_AT).text());
     }
 
     private Firing firing(List<String> key, Instant due) {

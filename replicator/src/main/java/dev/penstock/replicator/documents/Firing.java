@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isAlarming whether it is sent only because the timer has no limit for overdue rows
  * @param state to store for the row. Its digest is the time in the column, so that another offset repeats no firing. Its record is empty if the
- *     row has fired or was dismissed or skipped, one byte if it was left out as overdue, and the number of the round if it is held back.
+ *     row has fired, one byte if it was left out as overdue, and the number of the round if it is held back. A row that never fires has
+ *     the round -1, which counts as dismissed.
  */
 record Firing(boolean isSent, boolean isAlarming, SentDocument state) {
     private static final long QUARTER_HOUR_MICROS = 900_000_000;
     private static final long ALARMING_MILLIS = TimeUnit.DAYS.toMillis(OverdueRows.ALARMING_DAYS);
     private static final byte[] FIRED = {};
     private static final byte[] LEFT_OUT = {0};
+    private static final byte[] DISMISSED =
+            ByteBuffer.allocate(Long.BYTES).putLong(-1).array();
 
     /** @param isBuilding whether all due rows are being read, which is how a decision to fire the held ones reaches them */
     static Firing of(
@@ -37,11 +40,16 @@ record Firing(boolean isSent, boolean isAlarming, SentDocument state) {
             return row.known(was, isBuilding);
         }
         if (dueMicros <= progress.silence().rekeyed()) {
-            return row.recorded(FIRED);
+            return row.recorded(DISMISSED);
         }
         return dueMicros <= progress.silence().overdue()
                 ? row.overdue()
-                : row.arrived(timer.control().skipsLate() ? row.recorded(FIRED) : row.held());
+                : row.arrived(timer.control().skipsLate() ? row.recorded(DISMISSED) : row.held());
+    }
+
+    /** Returns whether the row has fired earlier for its present time. */
+    boolean hasFired() {
+        return !isSent && Arrays.equals(state.record(), FIRED);
     }
 
     static boolean isHeld(@Nullable SentDocument state, TimerControl control) {
@@ -57,9 +65,11 @@ record Firing(boolean isSent, boolean isAlarming, SentDocument state) {
             if (Arrays.equals(was.record(), LEFT_OUT)) {
                 return overdue();
             }
-            if (Arrays.equals(was.record(), FIRED)
-                    || round(was) < timer.control().dismissedBelow()) {
+            if (Arrays.equals(was.record(), FIRED)) {
                 return recorded(FIRED);
+            }
+            if (round(was) < timer.control().dismissedBelow()) {
+                return recorded(DISMISSED);
             }
             if (isHeld(was, timer.control())) {
                 return held();
