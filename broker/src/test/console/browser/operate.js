@@ -94,7 +94,9 @@ async function crossAGap(tab, node, url) {
     await sees(tab.getByRole('table'), '4711');
 
     await loseTheSlot(tab, url);
-    await pressAndConfirm(tab, 'Resync');
+    await press(tab, 'Resync');
+    await tab.getByLabel('Who gets the rows').selectOption('*');
+    await confirm(tab, 'Resync');
     await visit(tab, '#/events?stream=second');
     await sees(tab.getByRole('row', {name: /read/i}), '4711');
 

@@ -18,6 +18,7 @@ async function backfill(tab, demo) {
     await press(tab, 'Backfill public.sales');
     await sees(tab, 'The rows are in 2 partitions');
     await assertAccessible(tab);
+    await tab.getByLabel('Who gets the rows').selectOption('*');
     await confirm(tab, 'Start the backfill');
     await until('the rows of both partitions', async () => {
         const {backfills} = /** @type {{backfills: Api.Backfill[]}} */ (await api(demo, 'GET', 'sources/branch/backfills'));

@@ -240,6 +240,7 @@ onANode('the console without a source', {
         await press(tab, 'Add public.notes');
         await press(tab, 'Add the table');
         await press(tab, 'Backfill public.notes');
+        await tab.getByLabel('Who gets the rows').selectOption('*');
         await press(tab, 'Start the backfill');
         await sees(tab.getByRole('row', {name: /public\.notes/}), 'Done');
     },

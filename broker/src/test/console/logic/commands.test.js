@@ -34,7 +34,7 @@ const EXAMPLES = [
     actions.createGroup({...consumer, paced_backfill: false, start: 'earliest', visibility_timeout: '1m'}),
     actions.controlSource('crm', 'pause'), actions.startBackfill('crm', 'public.a', 'billing'),
     .../** @type {const} */ (['pause', 'resume', 'cancel']).map((verb) => actions.controlBackfill(backfill, verb)),
-    actions.controlSource('crm', 'resume'), actions.acceptGap('crm'), actions.resyncForAll('crm'),
+    actions.controlSource('crm', 'resume'), actions.acceptGap('crm'), actions.resync('crm', 'billing'), actions.resync('crm', '*'),
     actions.previewTree('crm', tree), actions.createDocuments('docs', 'crm', tree), actions.updateDocuments('docs', {...tree, with: []}),
     actions.previewDocuments('docs'), actions.rebuildDocuments('docs'), actions.deleteDocuments('docs'),
     actions.checkTimer('crm', timer), actions.createTimer('unpaid', 'crm', timer),

@@ -127,9 +127,13 @@ export const controlSource = (source, verb) => post(['sources', source, verb], w
 /** @type {(source: string) => Api.Action<Api.Schema<'AcceptedGap'>>} */
 export const acceptGap = (source) => post(['sources', source, 'accept-gap'], words('sources accept-gap', [source]));
 
-/** @type {(source: string) => Api.Action<Api.Schema<'AcceptedGap'>>} */
-export const resyncForAll = (source) =>
-    post(['sources', source, 'resync'], words('sources resync', [source], {accept: 'shared_backfill'}), {accept: ['shared_backfill']});
+/**
+ * The sinks that keep a copy get the rows, and so does the named consumer. With `*` everybody does.
+ * @type {(source: string, group?: string) => Api.Action<Api.Schema<'AcceptedGap'>>}
+ */
+export const resync = (source, group) => (group === '*'
+    ? post(['sources', source, 'resync'], words('sources resync', [source], {accept: 'shared_backfill'}), {accept: ['shared_backfill']})
+    : post(['sources', source, 'resync'], words('sources resync', [source], {group}), {groups: group ? [group] : []}));
 
 /** @type {(source: string, drop: boolean) => Api.Action<{detail: string | null}>} */
 export const deleteSource = (source, drop) =>

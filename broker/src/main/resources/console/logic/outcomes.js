@@ -42,9 +42,11 @@ export function sourceStarted({name, phase, code, stop_reason: reason}, verb) {
 }
 
 /** @param {string} name @param {Api.Schema<'AcceptedGap'>} result */
-export const gapAccepted = (name, {from_lsn: lsn, backfills = []}) =>
+export const gapAccepted = (name, {from_lsn: lsn, backfills = [], recipients}) =>
     `The gap of ${name} is accepted, and its changes continue from ${lsn}.`
-    + (backfills.length > 0 ? ` ${counted(backfills.length, 'backfill')} will copy the rows.` : '');
+    + (backfills.length > 0 ? ` ${counted(backfills.length, 'backfill')} will copy the rows.` : '')
+    + (recipients?.groups.length || recipients?.webhooks.length
+        ? ` They go to ${listed([...recipients.groups, ...recipients.webhooks])}.` : '');
 
 /** @param {Api.Created<Api.Backfill>} backfill @param {Api.Backfill['state']} wanted @returns {Statement} */
 export function backfillState({table, state, reason, existed}, wanted) {

@@ -1,11 +1,18 @@
 // How a source is doing.
+import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
+import {useQuery} from '../api/hooks.js';
+import * as queries from '../api/queries.js';
+import {can} from '../logic/consumers.js';
 import {bytes, seconds, sentence, UNKNOWN} from '../logic/format.js';
 import * as outcomes from '../logic/outcomes.js';
-import {confirmButton} from '../ui/action.js';
-import {h} from '../ui/h.js';
+import {actionForm, confirmButton, dialogButton} from '../ui/action.js';
+import {Select} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
 import {meter, notice} from '../ui/layout.js';
 import {prose} from '../ui/text.js';
+
+const LISTED = 100;
 
 /** @param {Api.Source} source */
 export const addressOf = ({host, database}) => (host ? `${host}/${database}` : database);
@@ -22,15 +29,25 @@ export function walMeter({retained_wal_bytes: retained, wal_limit_bytes: limit})
         meter(retained / limit, 'Retained WAL', retained * 2 > limit ? 'warn' : 'good')];
 }
 
+/** @type {Component<{name: string}>} */
+const Resync = component(({name}) => {
+    const [group, setGroup] = useState('');
+    const readers = useQuery(queries.groups({stream: name, limit: LISTED}));
+    const named = (readers.data?.groups ?? []).filter((one) => can(one, 'backfill'))
+        .map((one) => /** @type {[string, string]} */ ([one.name, `These sinks and ${one.name}`]));
+    return actionForm({
+        action: actions.resync(name, group || undefined), label: 'Resync', done: (result) => outcomes.gapAccepted(name, result),
+    },
+    h('p', 'The missing changes stay lost, and rows that were deleted within the gap are not reported. '
+        + 'To send the rows to further consumers, start a backfill for each of them afterwards.'),
+    Select({label: 'Who gets the rows', value: group, onChange: setGroup, options: [
+        ['', 'The sinks that keep a copy'], ...named, ['*', 'Everybody: all consumers, also later ones, and the readers of the stream'],
+    ]}));
+});
+
 /** @param {string} name @param {string} [refusal] */
 const waysOn = (name, refusal) => h('div.actions',
-    confirmButton({label: 'Resync', look: 'primary', refusal}, {
-        question: `Continue ${name}, and send all rows to every consumer?`,
-        consequence: 'The missing changes stay lost. Every group, webhook and sink gets all rows of its tables again, so that the '
-            + 'last event of each is its present state. Rows that were deleted within the gap are not reported. '
-            + 'If only some consumers need the rows, accept the gap instead, and start backfills for those.',
-        action: actions.resyncForAll(name), done: (result) => outcomes.gapAccepted(name, result),
-    }),
+    dialogButton({label: 'Resync', look: 'primary', refusal}, `Continue ${name}, and send all rows again?`, Resync({name})),
     confirmButton({label: 'Accept the gap', look: 'danger', refusal}, {
         question: `Continue ${name} without the missing changes?`,
         consequence: 'No group ever gets the changes within the gap. Choose this only if none of them needs these.',

@@ -64,7 +64,7 @@ const Backfill = component(({source, name}) => {
         : start;
     const all = Object.values(preview.data?.recipients ?? {}).flat();
     return actionForm({
-        action: all.length > 1 && group === '' ? undefined : action, obstacle: obstacleOf(preview), label: 'Start the backfill',
+        action: group === '' ? undefined : action, obstacle: obstacleOf(preview), label: 'Start the backfill',
         done: (backfill) => outcomes.backfillState(backfill, 'running'), next: () => amend({tab: 'backfills'}),
     },
     h('p', 'Each existing row becomes an event with the action read, between the live changes. '
@@ -72,10 +72,11 @@ const Backfill = component(({source, name}) => {
     loaded(preview, ({tables}) => [
         !tables.includes(name) && h('p', `The rows are in ${counted(tables.length, 'partition')}, with a backfill for each: `,
             isolated(listed(tables)), '.'),
-        all.length === 0 ? notice('info', 'No group selects these rows, so they are only stored.') : Select({
+        all.length === 0 && notice('info', 'No consumer selects these rows. A new group can begin with them.'),
+        Select({
             label: 'Who gets the rows', value: group, onChange: setGroup,
             options: [['', 'Choose who needs them'], ...all.map((one) => /** @type {[string, string]} */ ([one, `Only ${one}`])),
-                ['*', `All: ${listed(all)}`]],
+                ['*', 'Everybody: all consumers, also later ones, and the readers of the stream']],
         }),
     ]));
 });

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Backfill: copies the existing rows of a table into the stream of its source.
  *
  * @param table {@code schema.table}
+ * @param group the only consumer that gets the rows; null if everybody does, or if that consumer was deleted
  * @param where SQL condition on the rows; null = all rows
  * @param rowsPerSecond limit; null = none
  * @param state {@code running}, {@code paused}, {@code done}, {@code canceled} or {@code failed}
@@ -21,6 +22,7 @@ public record Backfill(
         long id,
         String source,
         String table,
+        @Nullable String group,
         @Nullable String where,
         @Nullable Integer rowsPerSecond,
         String state,

@@ -26,13 +26,15 @@ public final class Sources {
      * @param slotCreated true if the old slot was gone or unusable
      * @param tables published tables, {@code schema.table} each
      * @param backfills numbers of the started backfills; null without a resync
+     * @param recipients those that get the rows; null without a resync
      */
     public record Accepted(
             int epoch,
             String fromLsn,
             boolean slotCreated,
             List<String> tables,
-            @Nullable List<Long> backfills) {
+            @Nullable List<Long> backfills,
+            BackfillPreview.@Nullable Recipients recipients) {
 
         /** JSON of the HTTP API, in one line. */
         public String toJson() {
@@ -168,14 +170,20 @@ public final class Sources {
      * Resumes a source that was stopped by a gap, without the missing changes. The client does not repeat this request:
      * after {@link PenstockException#NO_ANSWER} check the state of the source.
      *
-     * @param resync true to read all rows of its tables, which is refused if several consumers would get them
+     * @param resync true to send all rows again to the sinks that keep a copy, which is refused if there is none
      */
     public Accepted acceptGap(String source, boolean resync) {
         return requests.call(
                 "POST", path(source) + (resync ? "/resync" : "/accept-gap"), Json.EMPTY_OBJECT, false, Accepted.class);
     }
 
-    /** Resumes a source after a gap and reads all rows of its tables, even if several consumers get them. */
+    /** Resumes a source after a gap, and sends all rows again to these groups, webhooks and sinks, and to the sinks that keep a copy. */
+    public Accepted resync(String source, List<String> groups) {
+        return requests.call(
+                "POST", path(source) + "/resync", Json.write(Map.of("groups", groups)), false, Accepted.class);
+    }
+
+    /** Resumes a source after a gap, and sends all rows again to everybody, as {@link #backfillShared} does. */
     public Accepted resyncShared(String source) {
         return requests.call(
                 "POST",
@@ -186,8 +194,8 @@ public final class Sources {
     }
 
     /**
-     * Starts a backfill, which copies the existing rows of a table into the stream. Returns a running one of the same
-     * rows.
+     * Sends the existing rows of a table to the sinks that keep a copy of it, which is refused if there is none. Each gets a backfill,
+     * and the first one is returned. A running one of the same rows goes on. See {@link #backfillForGroup} for other consumers.
      *
      * @param table {@code schema.table}
      * @param where SQL condition on the rows; null = all rows
@@ -208,7 +216,7 @@ public final class Sources {
         return start(source, Map.of(), table, where, rowsPerSecond);
     }
 
-    /** Like {@link #backfillAll}, which is refused if several groups, webhooks or sinks would get the rows. Here they all get them. */
+    /** Like {@link #backfillAll}, but everybody gets the rows: all consumers that select them, also later ones, and the readers of the stream. */
     public List<Backfill> backfillShared(
             String source, String table, @Nullable String where, @Nullable Integer rowsPerSecond) {
         return start(source, Map.of("accept", List.of("shared_backfill")), table, where, rowsPerSecond);
@@ -250,7 +258,7 @@ public final class Sources {
         }
     }
 
-    /** Returns what a backfill of this table or pattern would do, and starts nothing. */
+    /** Returns the tables of this name or pattern, and the consumers that select their rows. It starts nothing. */
     public BackfillPreview previewBackfill(String source, String table) {
         return preview(Map.of("stream", source, "table", table));
     }

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
  * @param omitted the columns of which values were left out, by the name of their source
  * @param publications by the name of their source
  * @param unclaimed by stream, the messages to queues that do not exist
+ * @param copied names of the sources of whose tables a sink keeps a copy
  */
 public record StateSurvey(
         List<String> unlimitedStreams,
@@ -39,7 +40,8 @@ public record StateSurvey(
         Map<String, List<LargeValues.Omitted>> omitted,
         Map<String, PublicationFacts> publications,
         Map<String, List<UnclaimedMessages>> unclaimed,
-        DueWork.Survey work) {
+        DueWork.Survey work,
+        Set<String> copied) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
 
@@ -63,7 +65,8 @@ public record StateSurvey(
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                DueWork.Survey.NONE);
+                DueWork.Survey.NONE,
+                Set.of());
     }
 
     public StateSurvey withBackups(Optional<BackupStatus> status) {
@@ -77,7 +80,8 @@ public record StateSurvey(
                 omitted,
                 publications,
                 unclaimed,
-                work);
+                work,
+                copied);
     }
 
     public StateSurvey withPause(boolean isPaused) {
@@ -91,7 +95,8 @@ public record StateSurvey(
                 omitted,
                 publications,
                 unclaimed,
-                work);
+                work,
+                copied);
     }
 
     public StateSurvey withDocuments(List<DocumentStatus> all) {
@@ -105,7 +110,8 @@ public record StateSurvey(
                 omitted,
                 publications,
                 unclaimed,
-                work);
+                work,
+                copied);
     }
 
     public StateSurvey withOmitted(Map<String, List<LargeValues.Omitted>> bySource) {
@@ -119,7 +125,8 @@ public record StateSurvey(
                 bySource,
                 publications,
                 unclaimed,
-                work);
+                work,
+                copied);
     }
 
     public StateSurvey withPublications(Map<String, PublicationFacts> bySource) {
@@ -133,7 +140,8 @@ public record StateSurvey(
                 omitted,
                 bySource,
                 unclaimed,
-                work);
+                work,
+                copied);
     }
 
     public StateSurvey withUnclaimed(Map<String, List<UnclaimedMessages>> byStream) {
@@ -147,7 +155,8 @@ public record StateSurvey(
                 omitted,
                 publications,
                 byStream,
-                work);
+                work,
+                copied);
     }
 
     public StateSurvey withWork(DueWork.Survey due) {
@@ -161,12 +170,38 @@ public record StateSurvey(
                 omitted,
                 publications,
                 unclaimed,
-                due);
+                due,
+                copied);
     }
 
-    /** @param waiting is present if it still runs, and only makes no progress */
+    public StateSurvey withCopies(Set<String> sources) {
+        return new StateSurvey(
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                backups,
+                paused,
+                documents,
+                omitted,
+                publications,
+                unclaimed,
+                work,
+                sources);
+    }
+
+    /**
+     * @param group the only consumer that it is for
+     * @param hasCondition whether it is for some of the rows only
+     * @param waiting is present if it still runs, and only makes no progress
+     */
     public record FailedBackfill(
-            String source, String table, Failure reason, long failedWallMillis, Optional<BackfillWait.Kind> waiting) {}
+            String source,
+            String table,
+            Optional<String> group,
+            boolean hasCondition,
+            Failure reason,
+            long failedWallMillis,
+            Optional<BackfillWait.Kind> waiting) {}
 
     /**
      * What a group reads and Postgres sends only with REPLICA IDENTITY FULL.

@@ -65,7 +65,8 @@ public final class BackfillBench implements Benchmark {
         try (LiveRows live = new LiveRows(run.postgres().jdbcUrl(), client, options.liveRate())) {
             long begin = System.nanoTime();
             long id = client.sources()
-                    .backfill(ClusterRig.STREAM, "public." + Backlog.TABLE, null, null)
+                    .backfillShared(ClusterRig.STREAM, "public." + Backlog.TABLE, null, null)
+                    .getFirst()
                     .id();
             await(client, id, options.rows() / 2);
             ManagedProcess leader = rig.process(rig.leader());

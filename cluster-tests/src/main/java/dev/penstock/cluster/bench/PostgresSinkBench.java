@@ -80,7 +80,7 @@ final class PostgresSinkBench {
         rates.put(PEER_COPY, rateOfSubscription(last, destination, report));
 
         beginNanos = System.nanoTime();
-        client.sources().backfill(ClusterRig.STREAM, "public." + Backlog.TABLE, null, null);
+        client.sources().backfillForGroup(ClusterRig.STREAM, sink, "public." + Backlog.TABLE, null, null);
         rates.put(BACKFILL, rateUntil(last, beginNanos, destination, report));
         beginNanos = System.nanoTime();
         create(destination, StartAt.latest(), true);

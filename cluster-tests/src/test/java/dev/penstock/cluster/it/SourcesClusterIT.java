@@ -144,7 +144,8 @@ class SourcesClusterIT {
         postgres.executeIn(crm, "insert into leads values (2)");
 
         // when the leader is killed in the middle, and the table changes all the time
-        Backfill started = sources.backfill(cluster.stream(), "public.kept", null, ROWS / 10);
+        Backfill started = sources.backfillShared(cluster.stream(), "public.kept", null, ROWS / 10)
+                .getFirst();
         while (sources.backfill(cluster.stream(), started.id()).rows() <= ROWS / 4) {
             changeKept();
         }

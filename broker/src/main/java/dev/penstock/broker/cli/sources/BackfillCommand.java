@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,16 +60,22 @@ public final class BackfillCommand extends ParentCommand {
             backfills.forEach(backfill -> session.out().println(backfill.toJson()));
             return;
         }
-        TextTable table = new TextTable("id", "table", "state", "rows", "of about", "rows/s", "started", "reason");
-        backfills.forEach(one -> table.row(
-                one.id(),
-                one.table(),
-                one.state(),
-                one.rows(),
-                one.estimatedRows() == 0 ? "" : one.estimatedRows(),
-                one.averageRowsPerSecond(),
-                one.startedAt(),
-                one.reason() == null ? "" : one.reason()));
+        List<String> titles =
+                List.of("id", "table", "state", "rows", "of about", "rows/s", "started", "reason", "group");
+        int columns = titles.size() - (backfills.stream().allMatch(one -> one.group() == null) ? 1 : 0);
+        TextTable table = new TextTable(titles.stream().limit(columns).toArray(String[]::new));
+        backfills.forEach(one -> table.row(Stream.<Object>of(
+                        one.id(),
+                        one.table(),
+                        one.state(),
+                        one.rows(),
+                        one.estimatedRows() == 0 ? "" : one.estimatedRows(),
+                        one.averageRowsPerSecond(),
+                        one.startedAt(),
+                        one.reason() == null ? "" : one.reason(),
+                        one.group() == null ? "" : one.group())
+                .limit(columns)
+                .toArray()));
         table.print(session.out());
     }
 
@@ -76,13 +83,13 @@ public final class BackfillCommand extends ParentCommand {
             name = "start",
             description = {
                 "Starts a backfill, and returns at once unless --wait is given.",
-                "Without --group it asks a person at a terminal, and refuses a script if several consumers would get the rows."
+                "Without --group only the sinks that keep a copy get the rows, and it is refused if there is none."
             },
             footer = {
                 "",
                 "Exit code 8 with --wait: a backfill failed, or was canceled.",
                 "",
-                "Example: penstock backfill start public.orders --where \"status = 'open'\" --wait"
+                "Example: penstock backfill start public.orders --group search --where \"status = 'open'\" --wait"
             })
     static final class Start extends OfSource implements Callable<Integer> {
 
@@ -108,7 +115,8 @@ public final class BackfillCommand extends ParentCommand {
         @Option(
                 names = "--group",
                 paramLabel = "NAME",
-                description = "Deliver the rows to this group or webhook only. Default: to all that select the table.")
+                description =
+                        "Deliver the rows to this group, webhook or sink only. Default: to the sinks that keep a copy of the table.")
         private @Nullable String group;
 
         @Option(
@@ -117,11 +125,7 @@ public final class BackfillCommand extends ParentCommand {
                         + " do not wait behind them. It has no effect for a sink.")
         private boolean paced;
 
-        @Option(
-                names = "--accept",
-                paramLabel = "RISK",
-                split = ",",
-                description = "shared_backfill: all consumers that select the table get the rows.")
+        @Option(names = "--accept", paramLabel = "RISK", split = ",", description = BackfillNotice.EVERYBODY)
         private List<String> accepted = List.of();
 
         @Option(names = "--wait", description = "Show the progress, and return when the backfill has ended.")
@@ -139,6 +143,13 @@ public final class BackfillCommand extends ParentCommand {
             boolean shared = BackfillNotice.isShared(accepted);
             String name = source();
             List<Backfill> started = start(name, shared);
+            List<String> copies = started.stream()
+                    .flatMap(one -> Stream.ofNullable(one.group()))
+                    .distinct()
+                    .toList();
+            if (group == null && !copies.isEmpty()) {
+                session.err().println(BackfillNotice.onlyFor(copies, name));
+            }
             if (!waits) {
                 print(session, started);
                 session.err().println("next: penstock backfill ls");
@@ -155,9 +166,11 @@ public final class BackfillCommand extends ParentCommand {
                         ? client().backfillPaced(source, group, table, where, rate)
                         : client().backfillForGroup(source, group, table, where, rate);
             }
-            return shared || BackfillNotice.isConfirmed(session, consent, source, table)
-                    ? client().backfillShared(source, table, where, rate)
-                    : client().backfillAll(source, table, where, rate);
+            if (!shared) {
+                return client().backfillAll(source, table, where, rate);
+            }
+            BackfillNotice.confirm(session, consent, source, table);
+            return client().backfillShared(source, table, where, rate);
         }
 
         private Backfill await(String source, Backfill started) {

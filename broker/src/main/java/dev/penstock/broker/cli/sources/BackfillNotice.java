@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Asks a person at a terminal before a backfill for all groups starts, and names those that get its rows. */
+/** Says who gets existing rows, and asks a person at a terminal before everybody does. */
 final class BackfillNotice {
+
+    static final String EVERYBODY =
+            "shared_backfill: everybody gets the rows: all consumers that select them, also later ones, and the readers of the stream.";
 
     private static final int MAX_NAMED_TABLES = 3;
 
@@ -27,15 +30,18 @@ final class BackfillNotice {
         return !accepted.isEmpty();
     }
 
-    /** Returns true if a person has seen the recipients and agreed. Fails if the person does not agree. */
-    static boolean isConfirmed(Session session, ConfirmOption consent, String source, String table) {
-        if (!consent.willAsk()) {
-            return false;
+    static String onlyFor(List<String> recipients, String source) {
+        return "only these get the rows: " + String.join(", ", recipients)
+                + "; for another consumer, run `penstock backfill start TABLE --source " + source + " --group NAME`";
+    }
+
+    /** Fails if a person has seen the recipients and does not agree. */
+    static void confirm(Session session, ConfirmOption consent, String source, String table) {
+        if (consent.willAsk()) {
+            preview(() -> session.client().sources().previewBackfill(source, table))
+                    .flatMap(BackfillNotice::warning)
+                    .ifPresent(consent::ask);
         }
-        Optional<String> warning = preview(() -> session.client().sources().previewBackfill(source, table))
-                .flatMap(BackfillNotice::warning);
-        warning.ifPresent(consent::ask);
-        return warning.isPresent();
     }
 
     /** Empty if the source is unknown, which the next request reports. */

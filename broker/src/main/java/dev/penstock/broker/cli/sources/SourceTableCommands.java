@@ -189,7 +189,9 @@ final class SourceTableCommands {
                 session.out().println("the source stores these tables, which were published already");
             } else {
                 applied.forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
-                session.err().println("penstock backfill start copies the rows that exist already.");
+                session.err()
+                        .println(
+                                "penstock backfill start TABLE --group NAME sends a consumer the rows that exist already.");
             }
         }
     }

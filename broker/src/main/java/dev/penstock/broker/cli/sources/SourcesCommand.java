@@ -6,10 +6,12 @@ import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.client.BackfillPreview;
 import dev.penstock.client.SourceInfo;
 import dev.penstock.client.Sources;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,8 +72,11 @@ public final class SourcesCommand extends ParentCommand {
             if (one.stopReason() != null) {
                 session.err().println(one.name() + " is stopped: " + one.stopReason());
                 session.err()
-                        .println("  fix: penstock sources resync " + one.name() + " --yes (reads all rows of its"
-                                + " tables again), or accept-gap (continues without them)");
+                        .println(
+                                "  fix: penstock sources accept-gap " + one.name()
+                                        + " --yes (continues without the missing changes), or"
+                                        + " penstock sources resync " + one.name()
+                                        + " --yes (also sends all rows again to the sinks that keep a copy, and to each --group NAME)");
             } else if (one.detail() != null) {
                 session.err().println(one.name() + ": " + one.detail());
             }
@@ -95,7 +100,7 @@ public final class SourcesCommand extends ParentCommand {
             consent.require(
                     source,
                     "changes of source '" + source + "' may be lost",
-                    "; penstock sources resync reads all rows again");
+                    "; penstock sources resync also sends all rows again to those that need them");
             show(session, source, session.client().sources().acceptGap(source, false));
         }
     }
@@ -103,16 +108,17 @@ public final class SourcesCommand extends ParentCommand {
     @Command(
             name = "resync",
             description =
-                    "Resumes a source that was stopped by a gap, and reads all rows of its tables. Then the last event of"
-                            + " each row has its latest state. Rows that were deleted within the gap are not reported.",
-            footer = {"", "Example: penstock sources resync main --yes"})
+                    "Resumes a source that was stopped by a gap, and sends all rows again to the sinks that keep a copy, and to the"
+                            + " consumers that you name. It is refused if nobody would get them. Rows that were deleted within the gap are not reported.",
+            footer = {"", "Example: penstock sources resync main --group search --yes"})
     static final class Resync extends ClientCommand.OfSource implements Runnable {
-
         @Option(
-                names = "--accept",
-                paramLabel = "RISK",
-                split = ",",
-                description = "shared_backfill: all consumers get the rows of the tables that they select.")
+                names = "--group",
+                paramLabel = "NAME",
+                description = "Group, webhook or sink that gets the rows too. Can be repeated.")
+        private List<String> groups = List.of();
+
+        @Option(names = "--accept", paramLabel = "RISK", split = ",", description = BackfillNotice.EVERYBODY)
         private List<String> accepted = List.of();
 
         @Mixin
@@ -121,10 +127,14 @@ public final class SourcesCommand extends ParentCommand {
         @Override
         public void run() {
             boolean shared = BackfillNotice.isShared(accepted);
+            String named = groups.isEmpty() ? "" : String.join(", ", groups) + " and to ";
             consent.require(
-                    source, "all rows of all tables of source '" + source + "' would be read and become events", "");
+                    source,
+                    "all rows of source '" + source + "' would be sent again to "
+                            + (shared ? "every consumer" : named + "the sinks that keep a copy"),
+                    "");
             Sources sources = session.client().sources();
-            show(session, source, shared ? sources.resyncShared(source) : sources.acceptGap(source, true));
+            show(session, source, shared ? sources.resyncShared(source) : sources.resync(source, groups));
         }
     }
 
@@ -142,6 +152,14 @@ public final class SourcesCommand extends ParentCommand {
                     .println("backfills: "
                             + backfills.stream().map(String::valueOf).collect(Collectors.joining(", "))
                             + "; penstock backfill ls shows their progress");
+        }
+        BackfillPreview.Recipients recipients = accepted.recipients();
+        if (recipients != null) {
+            List<String> names = Stream.concat(recipients.groups().stream(), recipients.webhooks().stream())
+                    .toList();
+            session.out()
+                    .println(
+                            names.isEmpty() ? "no consumer selects these rows" : BackfillNotice.onlyFor(names, source));
         }
     }
 }

@@ -19,6 +19,7 @@ import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.groups.AcceptedLoss;
 import dev.penstock.broker.features.groups.UnclaimedRules;
+import dev.penstock.broker.features.sources.BackfillAudience;
 import dev.penstock.broker.features.sources.LackingRows;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.verification.VerificationRules;
@@ -111,6 +112,7 @@ public final class StateSurveyor {
                 List<GroupState> groups = view.groups();
                 List<DocumentStatus> documents = DocumentStatus.all(view, wallMillis);
                 survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, groups, began))
+                        .withCopies(BackfillAudience.sourcesWithCopies(view))
                         .withDocuments(documents)
                         .withWork(new DueWork.Survey(
                                 view.appliedTerm(), began, leader.work.survey(view, groups, documents, wallMillis)))
@@ -155,13 +157,21 @@ public final class StateSurveyor {
                 leader.backfillWaits()
                         .apply(stream.name(), one)
                         .ifPresent(wait -> failed.add(new StateSurvey.FailedBackfill(
-                                stream.name(), table, wait.cause(), 0, Optional.of(wait.kind()))));
+                                stream.name(),
+                                table,
+                                groupOf(view, one),
+                                !one.where().isEmpty(),
+                                wait.cause(),
+                                0,
+                                Optional.of(wait.kind()))));
             }
             newest.forEach((table, one) -> {
                 if (one.phase() == BackfillState.Phase.FAILED && LackingRows.after(view, one, newest)) {
                     failed.add(new StateSurvey.FailedBackfill(
                             stream.name(),
                             table,
+                            groupOf(view, one),
+                            !one.where().isEmpty(),
                             PlainTexts.note(one.reason()),
                             one.changedWallMillis(),
                             Optional.empty()));
@@ -169,6 +179,10 @@ public final class StateSurveyor {
             });
         }
         return failed;
+    }
+
+    private static Optional<String> groupOf(MachineView view, BackfillState backfill) {
+        return view.group(backfill.groupId()).map(GroupState::name);
     }
 
     private List<StateSurvey.Group> groups(MachineView view, List<GroupState> all, long now) {

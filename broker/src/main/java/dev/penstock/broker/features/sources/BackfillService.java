@@ -46,6 +46,13 @@ public final class BackfillService {
     /** @param where SQL condition on the rows; empty = all */
     public record BackfillRequest(String source, TableName table, String where, int rowsPerSecond) {}
 
+    /**
+     * A request that names no consumer.
+     *
+     * @param table a name or a pattern, as it was given
+     */
+    public record Unnamed(String source, String table, String where, int rowsPerSecond) {}
+
     /** @param existed true if the same backfill runs already */
     public record Started(long logIndex, BackfillState backfill, boolean existed) {}
 
@@ -87,6 +94,29 @@ public final class BackfillService {
 
     public ExclusiveBackfills exclusive() {
         return exclusive;
+    }
+
+    public Resyncs resyncs() {
+        return new Resyncs(state, this);
+    }
+
+    /** Returns the copies that select the tables. Throws {@link Refused} if there is none, or if a backfill would fail. Blocks on the store. */
+    public List<ExclusiveBackfills.Target> copies(Unnamed request, BackfillCheck.Found found) {
+        int streamId;
+        try (MachineView view = state.openView()) {
+            streamId = named(request.source(), view).streamId();
+        }
+        List<ExclusiveBackfills.Target> able = exclusive.possibleTargets(streamId, found.tables(), request.where());
+        List<ExclusiveBackfills.Target> copies = able.stream()
+                .filter(one -> BackfillAudience.keepsCopy(one.group()))
+                .toList();
+        if (copies.isEmpty()) {
+            check.requireForAny(found, BackfillRecipients.NONE);
+            throw NoRecipient.ofBackfill(
+                    request, able.stream().map(one -> one.group().name()).toList());
+        }
+        copies.forEach(copy -> check.require(found, copy.tables(), copy.recipients(), request.where()));
+        return copies;
     }
 
     public CompletableFuture<Started> start(BackfillRequest wanted) {

@@ -32,8 +32,33 @@ import java.util.stream.Stream;
 public final class ExclusiveBackfills {
 
     /** @param tables those of the request that the group's filter selects; not empty */
-    public record Target(
-            GroupState group, List<String> tables, BackfillRecipients recipients, MissedBackfills missed) {}
+    public record Target(GroupState group, List<String> tables, BackfillRecipients recipients, MissedBackfills missed) {
+
+        public static BackfillRecipients recipientsOf(List<Target> targets) {
+            return new BackfillRecipients(
+                    targets.stream()
+                            .flatMap(one -> one.recipients.groups().stream())
+                            .toList(),
+                    targets.stream()
+                            .flatMap(one -> one.recipients.webhooks().stream())
+                            .toList());
+        }
+
+        Target replacingAll(List<BackfillState> known) {
+            return new Target(group, tables, recipients, new MissedBackfills(unfinished(known)));
+        }
+
+        private List<BackfillState> unfinished(List<BackfillState> known) {
+            return known.stream()
+                    .filter(one -> one.groupId() == group.id()
+                            && !one.phase().isOver()
+                            && tables.contains(TableName.text(one.schema(), one.table())))
+                    .toList();
+        }
+    }
+
+    /** The machine's limit on the unfinished backfills of a source. */
+    private static final int MAX_QUEUED = 1_000;
 
     private final CommandExecutor commands;
     private final AppliedState state;
@@ -44,36 +69,87 @@ public final class ExclusiveBackfills {
     }
 
     /** Throws {@link Refused} unless the group reads the stream of this source and selects one of the tables. */
-    public Target target(String source, String name, List<String> tables, String where, boolean paced) {
+    public Target target(String source, String name, List<String> tables, String where) {
         try (MachineView view = state.openView()) {
-            GroupState group = GroupCommandExecutor.named(view, name);
-            ConsumerKind.of(view, group).require(Ability.BACKFILL, name);
-            if (view.source(source)
-                    .filter(its -> its.streamId() == group.streamId())
-                    .isEmpty()) {
-                throw new Refused(
-                        ErrorCode.INVALID_REQUEST,
-                        "expected a group of stream '" + source + "', but '" + name + "' reads another stream");
-            }
-            Predicate<TableName> getsRows =
-                    BackfillRecipients.tablesOf(group, view.tables(group.streamId()), view.documents(group.streamId()));
-            List<String> selected = tables.stream()
-                    .filter(table -> getsRows.test(TableName.parse(table)))
-                    .toList();
-            if (selected.isEmpty()) {
-                throw new Refused(
-                        ErrorCode.INVALID_REQUEST,
-                        "group '" + name + "' would get no row, because "
-                                + (GroupEnd.of(group.config()).isPresent()
-                                        ? "it has an end"
-                                        : "its filter leaves out the table or the action read"));
-            }
-            return new Target(
-                    group,
-                    selected,
-                    BackfillRecipients.of(view, List.of(group)),
-                    MissedBackfills.of(view, group.streamId(), group.id(), selected, where));
+            GroupState group = reader(view, source, name);
+            return target(view, group, tables, where)
+                    .orElseThrow(() -> new Refused(
+                            ErrorCode.INVALID_REQUEST,
+                            "group '" + name + "' would get no row, because "
+                                    + (GroupEnd.of(group.config()).isPresent()
+                                            ? "it has an end"
+                                            : "its filter leaves out the table or the action read")));
         }
+    }
+
+    /** Returns a target for each consumer that selects one of the tables and that a request can name. */
+    List<Target> possibleTargets(int streamId, List<String> tables, String where) {
+        try (MachineView view = state.openView()) {
+            return BackfillAudience.nameable(view, streamId).stream()
+                    .flatMap(group -> target(view, group, tables, where).stream())
+                    .toList();
+        }
+    }
+
+    /** Throws {@link Refused} unless the group reads the stream of this source and can have a backfill. */
+    static GroupState reader(MachineView view, String source, String name) {
+        GroupState group = GroupCommandExecutor.named(view, name);
+        ConsumerKind.of(view, group).require(Ability.BACKFILL, name);
+        if (view.source(source)
+                .filter(its -> its.streamId() == group.streamId())
+                .isEmpty()) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "expected a group of stream '" + source + "', but '" + name + "' reads another stream");
+        }
+        return group;
+    }
+
+    /** Returns nothing if the group selects none of the tables. */
+    static Optional<Target> target(MachineView view, GroupState group, List<String> tables, String where) {
+        Predicate<TableName> getsRows =
+                BackfillRecipients.tablesOf(group, view.tables(group.streamId()), view.documents(group.streamId()));
+        List<String> selected = tables.stream()
+                .filter(table -> getsRows.test(TableName.parse(table)))
+                .toList();
+        return selected.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Target(
+                        group,
+                        selected,
+                        BackfillRecipients.of(view, List.of(group)),
+                        MissedBackfills.of(view, group.streamId(), group.id(), selected, where)));
+    }
+
+    /** Does what {@link #start} does for each target. Starts none, and throws {@link Refused}, if one of them would be refused. */
+    public CompletableFuture<List<BackfillService.Started>> startEach(
+            List<Target> targets, String where, int rate, List<BackfillState> known) {
+        long queued = known.stream().filter(one -> !one.phase().isOver()).count();
+        for (Target target : targets) {
+            List<BackfillState> unfinished = target.unfinished(known);
+            for (BackfillState one : unfinished) {
+                if (!one.where().equals(where) && !target.missed().has(one)) {
+                    throw new Refused(
+                            ErrorCode.BACKFILL_EXISTS,
+                            "expected no backfill of table " + TableName.text(one.schema(), one.table()) + " for '"
+                                    + target.group().name() + "', but number " + one.id()
+                                    + " of it, with another condition, is not over");
+                }
+            }
+            queued += target.tables().size() - unfinished.size();
+        }
+        if (queued > MAX_QUEUED) {
+            throw new Refused(
+                    ErrorCode.BACKFILL_EXISTS,
+                    "expected at most " + MAX_QUEUED + " backfills that are not over, but there would be " + queued
+                            + ": start them for one consumer after the other, with `penstock backfill start` and --group");
+        }
+        List<CompletableFuture<List<BackfillService.Started>>> each = targets.stream()
+                .map(target -> start(target, where, rate, false, known))
+                .toList();
+        return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done ->
+                        each.stream().flatMap(one -> one.join().stream()).toList());
     }
 
     /**

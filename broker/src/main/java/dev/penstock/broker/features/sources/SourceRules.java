@@ -52,7 +52,9 @@ public final class SourceRules {
             return findings;
         }
         view.leaderStatus().ifPresent(leader -> {
-            leader.sources().forEach((name, source) -> findings.addAll(of(name, source)));
+            leader.sources()
+                    .forEach((name, source) ->
+                            findings.addAll(of(name, source, state.copied().contains(name))));
             leader.log().sources().keySet().stream()
                     .filter(name -> !leader.sources().containsKey(name))
                     .forEach(name -> findings.add(unread(name)));
@@ -63,9 +65,9 @@ public final class SourceRules {
         return findings;
     }
 
-    private static List<Finding> of(String name, SourceReport source) {
+    private static List<Finding> of(String name, SourceReport source, boolean hasCopies) {
         return Stream.of(
-                        reading(name, source),
+                        reading(name, source, hasCopies),
                         slot(name, source),
                         unobserved(name, source),
                         uncovered(name, source.progress()),
@@ -75,7 +77,7 @@ public final class SourceRules {
                 .toList();
     }
 
-    private static Optional<Finding> reading(String name, SourceReport source) {
+    private static Optional<Finding> reading(String name, SourceReport source, boolean hasCopies) {
         SourceProgress progress = source.progress();
         Subject subject = Subject.source(name);
         if (progress.code().equals(SourceProgress.OK)) {
@@ -95,7 +97,7 @@ public final class SourceRules {
                     AlertCode.SOURCE_STOPPED,
                     subject,
                     withCause("Source " + name + " waits for an operator", progress),
-                    restart(name, progress)));
+                    restart(name, progress, hasCopies)));
         }
         if (progress.code().equals("stalled")) {
             return Optional.of(new Finding(
@@ -117,7 +119,7 @@ public final class SourceRules {
                 beginning + " (" + progress.code() + (progress.detail().isEmpty() ? ")" : "): "), progress.detail());
     }
 
-    private static String restart(String name, SourceProgress progress) {
+    private static String restart(String name, SourceProgress progress, boolean hasCopies) {
         String acceptGap = "`penstock sources accept-gap " + name + " --yes`";
         if (progress.state().equals(SourceProgress.PAUSED)) {
             return "Run `penstock sources resume " + name + "`, which records the gap.";
@@ -135,11 +137,16 @@ public final class SourceRules {
                     + " --large-values omit`, or for the source of the configuration file set"
                     + " `source.large_values: omit` and restart the nodes. The source then continues without a gap.";
         }
-        return LARGE_EVENT_CODES.contains(progress.code())
-                ? "Run the SQL that `penstock sources ls` prints, then " + acceptGap + "."
-                : "Fix the cause, then run `penstock sources resync " + name
-                        + " --yes` to continue and read all rows again," + " or " + acceptGap
-                        + " to continue without the missing changes.";
+        if (LARGE_EVENT_CODES.contains(progress.code())) {
+            return "Run the SQL that `penstock sources ls` prints, then " + acceptGap + ".";
+        }
+        String resync = "`penstock sources resync " + name + " --yes";
+        return hasCopies
+                ? "Fix the cause, then run " + resync
+                        + "` to continue and send all rows again to the sinks that keep a copy."
+                        + " Add --group NAME for each other consumer that needs them."
+                : "Fix the cause, then run " + acceptGap + " to continue without the missing changes."
+                        + " If a consumer needs all rows again, run " + resync + " --group NAME` instead.";
     }
 
     private static String retry(String name, SourceProgress progress) {
@@ -214,7 +221,7 @@ public final class SourceRules {
                         "Add each one with `penstock sources add-table " + name + " " + table
                                 + "`, then run `penstock backfill start "
                                 + table + " --source " + name
-                                + "`. If it is left out on purpose, run `penstock sources forget "
+                                + " --group NAME` for each consumer that needs its rows. If it is left out on purpose, run `penstock sources forget "
                                 + name + " " + table + "`, and see that no pattern of the source selects it."));
     }
 
@@ -302,7 +309,9 @@ public final class SourceRules {
                 Words.ending(
                         "Rows are missing, because the backfill of " + one.table() + " has failed: ", one.reason()),
                 "Fix the cause, then run `penstock backfill start " + Words.tableArgument(one.table()) + " --source "
-                        + one.source() + "`.",
+                        + one.source() + " --group " + one.group().orElse("NAME")
+                        + (one.hasCondition() ? " --where CONDITION` with its condition" : "`")
+                        + (one.group().isPresent() ? "." : " for each consumer that needs the rows."),
                 one.failedWallMillis()));
     }
 

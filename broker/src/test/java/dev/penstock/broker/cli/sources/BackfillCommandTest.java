@@ -147,12 +147,16 @@ class BackfillCommandTest extends OnFakeApi {
         api.responses(
                 "POST /v1/sources/main/resync",
                 "{\"epoch\":2,\"from_lsn\":\"0/16B3748\",\"slot_created\":true,\"tables\":[\"public.orders\"],"
-                        + "\"backfills\":[4,5]}");
+                        + "\"backfills\":[4,5],\"recipients\":{\"groups\":[\"copy\"],\"webhooks\":[\"hook\"]}}");
 
         assertThat(run("sources", "accept-gap", "main").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run("sources", "resync", "main").exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(api.asked()).isEmpty();
-        assertThat(run("sources", "resync", "main", "--yes").out())
-                .contains("continues at 0/16B3748 in epoch 2, with a new slot", "backfills: 4, 5");
+        assertThat(run("sources", "resync", "main", "--group", "hook", "--yes").out())
+                .contains(
+                        "continues at 0/16B3748 in epoch 2, with a new slot",
+                        "backfills: 4, 5",
+                        "only these get the rows: copy, hook");
+        assertThat(api.asked()).containsExactly("POST /v1/sources/main/resync {\"groups\":[\"hook\"]}");
     }
 }

@@ -22,6 +22,8 @@ class BackfillNoticeTest extends OnFakeApi {
     private static final String START = "POST /v1/sources/main/backfills";
     private static final String NAMES = "to the webhooks billing, mail and to the group search";
 
+    private static final String FOR_EVERYBODY = "backfill start t1.orders --source main --accept shared_backfill";
+
     private final List<String> questions = new ArrayList<>();
 
     private static String backfill(int id, String state) {
@@ -50,8 +52,7 @@ class BackfillNoticeTest extends OnFakeApi {
 
     @Test
     void shouldNameTheRecipientsAndStartNothingUnlessAPersonAgrees() {
-        assertThat(answering("n", "backfill start t1.orders --source main").exitCode())
-                .isEqualTo(ExitCode.FAILURE);
+        assertThat(answering("n", FOR_EVERYBODY).exitCode()).isEqualTo(ExitCode.FAILURE);
 
         assertThat(questions).singleElement().asString().contains("t1.orders", NAMES);
         assertThat(api.asked())
@@ -63,7 +64,7 @@ class BackfillNoticeTest extends OnFakeApi {
     }
 
     @Test
-    void shouldAcceptSeveralRecipientsOnlyIfAPersonOrTheOptionSaysSo() {
+    void shouldNameEverybodyOnlyIfTheOptionSaysSo() {
         run("backfill", "start", "t1.orders", "--source", "main", "--yes");
         run("backfill", "start", "t1.orders", "--source", "main", "--accept", "shared_backfill");
         answering("y", "backfill start t1.orders --source main");
@@ -71,16 +72,26 @@ class BackfillNoticeTest extends OnFakeApi {
         assertThat(api.asked())
                 .filteredOn(request -> request.startsWith(START))
                 .map(request -> request.contains("shared_backfill"))
-                .containsExactly(false, true, true);
+                .containsExactly(false, true, false);
+        assertThat(questions).isEmpty();
     }
 
     @Test
     void shouldNotAskIfNobodyGetsTheRows() {
         api.responses(PREVIEW, "{\"tables\":[\"t1.orders\"],\"recipients\":{\"groups\":[],\"webhooks\":[]}}");
 
-        assertThat(answering("n", "backfill start t1.orders --source main").exitCode())
-                .isZero();
+        assertThat(answering("n", FOR_EVERYBODY).exitCode()).isZero();
         assertThat(questions).isEmpty();
+    }
+
+    @Test
+    void shouldSayWhichCopiesGetTheRows() {
+        api.responses(START, backfill(1, "running").replace("}", ",\"group\":\"replica\"}"));
+
+        CliRun run = run("backfill", "start", "t1.orders", "--source", "main");
+
+        assertThat(run.out()).containsIgnoringCase("group").contains("replica");
+        assertThat(run.err()).contains("only these get the rows: replica");
     }
 
     @Test

@@ -90,7 +90,7 @@ class StoredPartsIT extends WithOwnSource {
                 "insert into visits select id, 's3cret' || %1$s, 'text' || %1$s, 0 from generate_series(1, 2) id"
                         .formatted(large),
                 "update visits set n = 1");
-        sources().backfill(name, "public.second", null, null);
+        sources().backfillShared(name, "public.second", null, null);
 
         assertThat(await().atMost(TIMEOUT).until(this::stored, events -> events.size() == 5))
                 .allMatch(event -> event.contains("body:text") && !event.contains("ip:"));

@@ -66,7 +66,10 @@ class TimersIT {
                         .exitCode())
                 .isZero();
 
-        assertThat(run("backfill start timers.unpaid").err()).contains("for one group");
+        assertThat(run("backfill start timers.unpaid").err())
+                .containsIgnoringWhitespaces("backfill start timers.unpaid --source main --group mails");
+        assertThat(run("backfill start timers.unpaid --accept shared_backfill").err())
+                .contains("for one group");
         assertThat(run("documents add unpaid --root orders").err()).contains("cannot both have the name");
         assertThat(cluster.client().documents().list()).isEmpty();
         loseSlot("insert into orders values (4, 'new', now() - interval '1 day')");
@@ -131,6 +134,30 @@ class TimersIT {
         assertThat(next("welcomes")).containsExactly("insert 2");
         await().atMost(TestCluster.TIMEOUT)
                 .until(() -> !cluster.get(0, "/v1/alerts").contains("timer welcome"));
+    }
+
+    @Test
+    void shouldBackfillOnlyTheRowsThatHaveFired() throws Exception {
+        publish("callbacks (id int primary key, at timestamptz unique)");
+        cluster.postgres().execute("insert into callbacks values (1, now() - interval '1 hour')");
+        run("timers add calls --table callbacks --due at");
+        run("groups create callers --table timers.calls");
+        cluster.postgres().execute("insert into callbacks values (2, '2020-01-02Z'), (3, now())");
+        assertThat(next("callers")).containsExactly("insert 3");
+        assertThat(run("timers dismiss calls").err()).contains("dismissed 1 held row");
+        cluster.postgres()
+                .execute(
+                        "update callbacks set at = at where id = 2; insert into callbacks values (4, '2020-01-04Z'), (5, now())");
+        assertThat(next("callers")).containsExactly("insert 5");
+        run("timers update calls --late-rows skip");
+        cluster.postgres().execute("insert into callbacks values (6, '2020-01-06Z'), (7, now())");
+        assertThat(next("callers")).containsExactly("insert 7");
+
+        assertThat(run("groups create later --table timers.calls --backfill").exitCode())
+                .isZero();
+
+        assertThat(next("later")).containsExactly("read 3", "read 5", "read 7");
+        cluster.client().waitFor("later", TestCluster.TIMEOUT);
     }
 
     @Test

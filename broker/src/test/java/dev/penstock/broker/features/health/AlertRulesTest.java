@@ -20,6 +20,7 @@ import dev.penstock.broker.features.groups.GroupRules;
 import dev.penstock.broker.features.verification.CopyWork;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -261,10 +262,29 @@ class AlertRulesTest {
     }
 
     @Test
+    void shouldAdviseAResyncFirstOnlyIfASinkKeepsACopy() {
+        Scene stopped = Scenes.of(AlertCode.SOURCE_STOPPED);
+
+        assertThat(stopped.findings().get(0).fix())
+                .startsWith("Fix the cause, then run `penstock sources accept-gap shop --yes`");
+        assertThat(stopped.state(StateSurvey.EMPTY.withCopies(Set.of("shop")))
+                        .findings()
+                        .get(0)
+                        .fix())
+                .startsWith("Fix the cause, then run `penstock sources resync shop --yes`");
+    }
+
+    @Test
+    void shouldAdviseAFailedBackfillForItsOwnGroup() {
+        assertThat(Scenes.of(AlertCode.BACKFILL_FAILED).findings().get(0).fix())
+                .contains("`penstock backfill start public.a --source shop --group search`");
+    }
+
+    @Test
     void shouldKeepTheNameOfATableOneArgumentOfAFix() {
         assertThat(Scenes.uncovered("public.\"it's; $x\"").findings().get(0).fix())
-                .contains("`penstock backfill start 'public.\"it'\\''s; $x\"' --source shop`");
+                .contains("`penstock backfill start 'public.\"it'\\''s; $x\"' --source shop --group NAME`");
         assertThat(Scenes.uncovered("public.\"a`b\"").findings().get(0).fix())
-                .contains("`penstock backfill start TABLE --source shop`");
+                .contains("`penstock backfill start TABLE --source shop --group NAME`");
     }
 }

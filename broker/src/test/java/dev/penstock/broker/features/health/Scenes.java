@@ -166,6 +166,8 @@ public final class Scenes {
                         List.of(new StateSurvey.FailedBackfill(
                                 "shop",
                                 "public.a",
+                                Optional.of("search"),
+                                false,
                                 Failure.of("denied"),
                                 NOW_MILLIS,
                                 Optional.of(

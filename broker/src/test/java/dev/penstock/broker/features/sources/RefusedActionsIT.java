@@ -176,7 +176,10 @@ class RefusedActionsIT {
         send(409, "POST", SOURCE + "/backfills", "{'table':'lines','group':'lines'}");
         send(409, "POST", SOURCE + "/backfills", "{'table':'lines','accept':['shared_backfill']}");
         send(409, "POST", SOURCE + "/backfills", "{'table':'lines','group':'copy','where':'n > 0'}");
-        send(201, "POST", SOURCE + "/backfills", "{'table':'lines','group':'copy'}");
+        assertThat(send(201, "POST", SOURCE + "/backfills", "{'table':'lines'}")
+                        .path("group")
+                        .asText())
+                .isEqualTo("copy");
 
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
@@ -188,7 +191,7 @@ class RefusedActionsIT {
         publish("fleeting", "(id int primary key)");
         sql("insert into fleeting values (0)");
         send(201, "POST", "/v1/groups", "{'name':'fleeting','filter':{'tables':['public.fleeting']}}");
-        send(201, "POST", SOURCE + "/backfills", "{'table':'fleeting','where':'1 / id > 0'}");
+        send(201, "POST", SOURCE + "/backfills", "{'table':'fleeting','group':'fleeting','where':'1 / id > 0'}");
         await().atMost(TIMEOUT).until(() -> alerts().contains("backfill of public.fleeting has failed"));
 
         sql("drop table fleeting");

@@ -134,7 +134,7 @@ record CreationApi(
                         .post("/v1/backfills/preview", Access.admin())
                         .named(
                                 "previewBackfill",
-                                "Show which tables a backfill would copy, and who would get their rows.")
+                                "Show which tables a backfill would copy, and which consumers select their rows.")
                         .body(PreviewBackfillRequest.class)
                         .returns(200, BackfillPreview.class, "The tables and the recipients.")
                         .fails(UNKNOWN_STREAM, ErrorCode.SOURCE_CONFLICT, SOURCE_UNAVAILABLE)

@@ -64,7 +64,7 @@ record Backfill(
             BackfillRecipients recipients,
 
             @Doc(
-                    "Only when a pattern or several partitions are started: the backfill of each table. The other members describe the first.")
+                    "Only for a pattern, several partitions or several copies: each backfill. The other members describe the first.")
             @Like(ObjectNode.class)
             @JsonInclude(JsonInclude.Include.NON_EMPTY)
             List<Backfill> backfills) {}

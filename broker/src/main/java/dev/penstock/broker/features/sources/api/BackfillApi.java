@@ -5,6 +5,7 @@ import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Risk;
+import dev.penstock.broker.features.sources.BackfillAudience;
 import dev.penstock.broker.features.sources.BackfillCheck;
 import dev.penstock.broker.features.sources.BackfillCheck.Found;
 import dev.penstock.broker.features.sources.BackfillRecipients;
@@ -46,7 +47,7 @@ public final class BackfillApi {
             String table,
 
             @Doc(
-                    "The only group that gets the rows. Without it, all that select the table get them, which needs `accept` if they are several.")
+                    "The only group, webhook or sink that gets the rows. Without it, the sinks that keep a copy of the table get them, and the request is refused if there is none.")
             @As(GroupNames.OfGroup.class)
             Optional<String> group,
 
@@ -61,7 +62,8 @@ public final class BackfillApi {
             @Default("false")
             boolean paced,
 
-            @Doc("With `shared_backfill`, several consumers may get the rows.")
+            @Doc(
+                    "With `shared_backfill` and without `group`, everybody gets the rows: all consumers, also later ones, and the readers of the stream.")
             Optional<List<Risk>> accept) {}
 
     record BackfillPath(@As(SourceRequests.Name.class) String source, long backfill) {}
@@ -87,11 +89,7 @@ public final class BackfillApi {
                         .body(StartBackfillRequest.class)
                         .returns(200, Backfill.class, "The same backfill already runs.")
                         .returns(201, Backfill.class, "The backfill is queued.")
-                        .fails(
-                                ErrorCode.BACKFILL_EXISTS,
-                                ErrorCode.UNKNOWN_GROUP,
-                                ErrorCode.RISK_NOT_ACCEPTED,
-                                ErrorCode.SOURCE_UNAVAILABLE)
+                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP, ErrorCode.SOURCE_UNAVAILABLE)
                         .handle(call -> start(call.parameters().source(), call.body()))
                         .waiting(exchange -> BackfillCheck.PATIENCE_MILLIS),
                 ofSource("GET", "/backfills", Access.monitor())
@@ -131,7 +129,26 @@ public final class BackfillApi {
         return find(backfills, readers, source, request.table())
                 .thenCompose(found -> request.group()
                         .map(group -> startForGroup(source, group, request, found))
-                        .orElseGet(() -> startForAll(source, request, found)));
+                        .orElseGet(() -> BackfillAudience.isEverybody(request.accept())
+                                ? startForAll(source, request, found)
+                                : startForCopies(source, request, found)));
+    }
+
+    private CompletableFuture<Reply<Backfill>> startForCopies(
+            String source, StartBackfillRequest request, Found found) {
+        String where = request.where();
+        int rate = request.rowsPerSecond().orElse(0);
+        BackfillService.Unnamed unnamed = new BackfillService.Unnamed(source, request.table(), where, rate);
+        return readers.read(() -> backfills.list(source))
+                .thenCompose(known -> readers.read(() -> backfills.copies(unnamed, found))
+                        .thenCompose(copies -> backfills
+                                .exclusive()
+                                .startEach(copies, where, rate, known)
+                                .thenApply(started -> started(
+                                        source,
+                                        started,
+                                        found.ofPattern(),
+                                        ExclusiveBackfills.Target.recipientsOf(copies)))));
     }
 
     private CompletableFuture<Reply<Backfill>> startForAll(String source, StartBackfillRequest request, Found found) {
@@ -141,7 +158,7 @@ public final class BackfillApi {
                     List<String> tables = found.tables();
                     BackfillRecipients recipients = backfills.recipients(source, tables);
                     backfills.check().require(found, tables, recipients, where);
-                    recipients.requireOne(request.accept().orElse(List.of()));
+
                     return new Plan(
                             tables, recipients, backfills.list(source), backfills.missed(source, tables, where));
                 })
@@ -156,7 +173,7 @@ public final class BackfillApi {
         return readers.read(() -> backfills.list(source))
                 .thenCompose(known -> readers.read(() -> {
                             ExclusiveBackfills.Target target =
-                                    backfills.exclusive().target(source, group, found.tables(), where, request.paced());
+                                    backfills.exclusive().target(source, group, found.tables(), where);
                             backfills.check().require(found, target.tables(), target.recipients(), where);
                             return target;
                         })

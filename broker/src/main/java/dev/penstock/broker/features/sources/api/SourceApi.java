@@ -10,8 +10,10 @@ import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.status.ClusterReport;
+import dev.penstock.broker.features.sources.BackfillAudience;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.sources.Resyncs;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Safe;
@@ -26,6 +28,7 @@ import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
@@ -35,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -56,10 +60,16 @@ final class SourceApi {
             @Doc("The tables in the publication.") List<String> tables,
 
             @Doc("The numbers of the backfills that a resync has started.")
-            Optional<List<Long>> backfills) {}
+            Optional<List<Long>> backfills,
+
+            Optional<BackfillRecipients> recipients) {}
 
     record ResyncRequest(
-            @Doc("With `shared_backfill`, several consumers may get the rows.")
+            @Doc("The groups, webhooks and sinks that get the rows, beside the sinks that keep a copy.")
+            Optional<List<String>> groups,
+
+            @Doc(
+                    "With `shared_backfill`, everybody gets the rows: all consumers, also later ones, and the readers of the stream.")
             Optional<List<Risk>> accept) {}
 
     private final AppliedState state;
@@ -111,15 +121,14 @@ final class SourceApi {
                         .waiting(FOR_DATABASE),
                 command("resync")
                         .named("resyncSource", """
-                                Accept a gap, and copy all rows of all tables into the stream again. A backfill that is running starts \
+                                Accept a gap, and send all rows again to the sinks that keep a copy, and to the consumers in `groups`. \
+                                If nobody would get them, the request is refused and the gap stays. A backfill that one of them has starts \
                                 again. If more than 1,000 would run, the gap is accepted, no backfill starts, and the response is 409 \
-                                `BACKFILL_EXISTS`: start those of the tables that matter. If several consumers take existing rows, \
-                                the request must accept `shared_backfill`.""")
+                                `BACKFILL_EXISTS`: start those of the tables that matter.""")
                         .body(ResyncRequest.class)
                         .returns(200, Gap.class, "The source continues.")
-                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.RISK_NOT_ACCEPTED)
-                        .handle(call -> resync(
-                                call.parameters().source(), call.body().accept().orElse(List.of())))
+                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP)
+                        .handle(call -> resync(call.parameters().source(), call.body()))
                         .onLeader(Repeat.NEVER)
                         .waiting(FOR_DATABASE));
     }
@@ -179,21 +188,22 @@ final class SourceApi {
         return known;
     }
 
-    private CompletableFuture<Reply<Gap>> resync(String source, List<Risk> accepted) {
-        try (MachineView view = state.openView()) {
-            view.source(source)
-                    .ifPresent(
-                            known -> BackfillRecipients.ofAnyTable(view, known.streamId())
-                                    .requireOne(
-                                            accepted,
-                                            "If only some need them, run `penstock sources accept-gap`, and then `penstock backfill start` with --group NAME"));
+    private CompletableFuture<Reply<Gap>> resync(String source, ResyncRequest request) {
+        requireAcceptable(source);
+        Resyncs resyncs = backfills.resyncs();
+        Function<List<String>, CompletableFuture<Resyncs.Begun>> start;
+        if (BackfillAudience.isEverybody(request.accept())) {
+            start = tables -> resyncs.startForEverybody(source, tables);
+        } else {
+            List<GroupState> recipients =
+                    resyncs.recipients(source, request.groups().orElse(List.of()));
+            start = tables -> resyncs.start(source, recipients, tables);
         }
         return accept(source)
-                .thenCompose(
-                        gap -> backfills.startAll(source, gap.tables()).thenApply(ids -> reply(gap, Optional.of(ids))));
+                .thenCompose(gap -> start.apply(gap.tables()).thenApply(begun -> reply(gap, Optional.of(begun))));
     }
 
-    private CompletableFuture<AcceptedGap> accept(String source) {
+    private void requireAcceptable(String source) {
         try (MachineView view = state.openView()) {
             if (known(view).stream().noneMatch(known -> known.name().equals(source))) {
                 throw unknown(source);
@@ -207,6 +217,10 @@ final class SourceApi {
                         "the source '" + source + "' is paused: resume it, then accept the gap");
             }
         }
+    }
+
+    private CompletableFuture<AcceptedGap> accept(String source) {
+        requireAcceptable(source);
         return control.acceptGap(source)
                 .orElseThrow(() -> new HttpFailure(
                         ErrorCode.NO_LEADER, "no leader reads the source '" + source + "' at the moment"))
@@ -228,7 +242,13 @@ final class SourceApi {
         return new HttpFailure(ErrorCode.UNKNOWN_STREAM, "expected a known source, but there is no '" + name + "'");
     }
 
-    private static Reply<Gap> reply(AcceptedGap gap, Optional<List<Long>> backfills) {
-        return Reply.ok(new Gap(gap.epoch(), gap.from(), gap.slotCreated(), gap.tables(), backfills));
+    private static Reply<Gap> reply(AcceptedGap gap, Optional<Resyncs.Begun> begun) {
+        return Reply.ok(new Gap(
+                gap.epoch(),
+                gap.from(),
+                gap.slotCreated(),
+                gap.tables(),
+                begun.map(Resyncs.Begun::backfills),
+                begun.map(Resyncs.Begun::recipients)));
     }
 }

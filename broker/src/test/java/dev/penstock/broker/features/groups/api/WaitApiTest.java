@@ -173,7 +173,7 @@ class WaitApiTest extends OnTestNode {
     void shouldWaitOnlyForTheBackfillsOfItsTables() throws IOException {
         create("x", ",'filter':{'tables':['public.items']}");
         create("y", ",'filter':{'tables':['audit.log']}");
-        post(201, "/v1/sources/main/backfills", "{'table':'public.items'}");
+        post(201, "/v1/sources/main/backfills", "{'table':'public.items','accept':['shared_backfill']}");
 
         assertThat(check("x")).startsWith("backfill 1 of public.items is running");
         assertThat(check("y")).isEqualTo("finished");

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.sources.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.TestNode;
@@ -11,19 +12,23 @@ import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Who gets the rows of a backfill, and backfills of patterns. The source publishes audit.log and public.items. */
 class BackfillRecipientsApiTest extends OnTestNode {
     private static final String BACKFILLS = "/v1/sources/main/backfills";
+    private static final String RESYNC = "/v1/sources/main/resync";
     private static final String PREVIEW = "/v1/backfills/preview";
     private static final String ITEMS = "'filter':{'tables':['public.items']}";
     private static final String OF_ITEMS = "{\"groups\":[\"all\",\"by-value\"],\"webhooks\":[\"items-hook\"]}";
@@ -83,28 +88,115 @@ class BackfillRecipientsApiTest extends OnTestNode {
         assertThat(backfills()).isEmpty();
     }
 
-    @Test
-    void shouldRefuseABackfillThatNamesNoneOfThem() throws IOException {
-        JsonNode refusal = post(400, BACKFILLS, "{'table':'items'}");
+    /** Stores what the creation of a sink that keeps rows stores for its group. */
+    private void createCopy(String name, String table) {
+        GroupConfig config = new GroupConfig.Builder()
+                .filter(new EventFilter(List.of(table), List.of(), ""))
+                .build();
+        node.stored
+                .append(new GroupCommand.CreateGroupWithParts(
+                        new GroupCommand.CreateGroup(
+                                name,
+                                1,
+                                new StartPosition.Latest(),
+                                RemovalField.of(config).keepingRows(true).addedTo(config)),
+                        new TreeMap<>(),
+                        GroupParts.NONE))
+                .join();
+    }
 
-        assertThat(refusal.at("/risks/0/risk").asText()).isEqualTo("shared_backfill");
-        assertThat(refusal.get("detail").asText()).contains("items-hook, all, by-value", "--group");
+    private void haveAGap(List<String> tables) {
+        node.gap = Optional.of(CompletableFuture.completedFuture(new AcceptedGap(2, new Lsn(1), true, tables)));
+    }
+
+    private List<String> running() throws IOException {
+        return backfills()
+                .valueStream()
+                .filter(one -> one.get("state").asText().equals("running"))
+                .map(one ->
+                        one.get("table").asText() + " for " + one.path("group").asText("everybody"))
+                .toList();
+    }
+
+    @Test
+    void shouldRefuseABackfillThatReachesNobodyWithTheCommandForEach() throws IOException {
+        JsonNode refusal = post(400, BACKFILLS, "{'table':'items','where':'id > 5','rows_per_second':7}");
+
+        assertThat(refusal.get("detail").asText())
+                .contains(
+                        "`penstock backfill start items --source main --where 'id > 5' --rate 7 --group items-hook`",
+                        "--group all`")
+                .doesNotContain("shared_backfill", "inserts", "log-hook");
         assertThat(backfills()).isEmpty();
     }
 
     @Test
-    void shouldRefuseAResyncForAllOfThemBeforeTheGapIsAccepted() throws IOException {
-        JsonNode refusal = post(400, "/v1/sources/main/resync", "");
+    void shouldGiveABackfillThatNamesNobodyToTheCopiesAlone() throws IOException {
+        createCopy("index", "public.items");
+        createCopy("replica", "*.*");
 
-        assertThat(refusal.at("/risks/0/risk").asText()).isEqualTo("shared_backfill");
-        assertThat(refusal.get("detail").asText())
-                .contains("items-hook, log-hook, all, by-value, log", "accept-gap")
-                .doesNotContain("inserts", "jobs");
+        JsonNode started = post(201, BACKFILLS, "{'table':'*.*'}");
+        post(200, BACKFILLS, "{'table':'*.*'}");
 
-        node.gap = Optional.of(
-                CompletableFuture.completedFuture(new AcceptedGap(2, new Lsn(1), true, List.of("public.items"))));
-        post(200, "/v1/sources/main/resync", "{'accept':['shared_backfill']}");
-        assertThat(backfills()).hasSize(1);
+        assertThat(started.get("recipients")).hasToString("{\"groups\":[\"index\",\"replica\"],\"webhooks\":[]}");
+        assertThat(running())
+                .containsExactly("public.items for index", "audit.log for replica", "public.items for replica");
+    }
+
+    @Test
+    void shouldStartForNoCopyIfOneOfThemIsRefused() throws IOException {
+        createCopy("index", "public.items");
+        createCopy("replica", "public.items");
+        post(201, BACKFILLS, "{'table':'items','group':'replica','where':'id > 5'}");
+
+        post(409, BACKFILLS, "{'table':'items'}");
+
+        assertThat(running()).containsExactly("public.items for replica");
+    }
+
+    @Test
+    void shouldRefuseAResyncThatReachesNobodyBeforeTheGapIsAccepted() throws IOException {
+        assertThat(post(400, RESYNC, "").get("detail").asText())
+                .startsWith("Run `penstock sources accept-gap main --yes`")
+                .contains("all, by-value, items-hook, log, log-hook")
+                .doesNotContain("inserts", "jobs", "shared_backfill");
+        post(400, RESYNC, "{'groups':['inserts']}");
+        post(400, RESYNC, "{'groups':['jobs']}");
+        post(404, RESYNC, "{'groups':['all','none']}");
+    }
+
+    @Test
+    void shouldResyncTheCopiesAndTheNamedConsumersAndSayWhichTheyAre() throws IOException {
+        createCopy("index", "public.items");
+        createCopy("elsewhere", "public.other");
+        post(201, BACKFILLS, "{'table':'items','group':'index','where':'id > 5'}");
+        haveAGap(List.of("audit.log", "public.items"));
+
+        JsonNode gap = post(200, RESYNC, "{'groups':['log-hook']}");
+
+        assertThat(gap.get("recipients")).hasToString("{\"groups\":[\"index\"],\"webhooks\":[\"log-hook\"]}");
+        assertThat(gap.get("backfills")).hasToString("[2,3]");
+        assertThat(running()).containsExactly("public.items for index", "audit.log for log-hook");
+    }
+
+    @Test
+    void shouldResyncNoCopyIfNotAllFit() throws IOException {
+        createCopy("index", "*.*");
+        createCopy("replica", "*.*");
+        haveAGap(IntStream.range(0, 501).mapToObj(i -> "public.t" + i).toList());
+
+        post(409, RESYNC, "");
+
+        assertThat(backfills()).isEmpty();
+    }
+
+    @Test
+    void shouldResyncEverybodyIfTheRequestSaysSo() throws IOException {
+        haveAGap(List.of("public.items"));
+
+        assertThat(post(200, RESYNC, "{'accept':['shared_backfill']}").get("recipients"))
+                .hasToString(OF_ITEMS);
+        assertThat(running()).containsExactly("public.items for everybody");
     }
 
     @Test

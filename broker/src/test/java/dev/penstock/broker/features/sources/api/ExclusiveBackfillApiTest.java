@@ -161,7 +161,12 @@ class ExclusiveBackfillApiTest extends OnTestNode {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOR_MINE, "{'table':'orders'}", "{'table':'orders','rows_per_second':5}"})
+    @ValueSource(
+            strings = {
+                FOR_MINE,
+                "{'table':'orders','accept':['shared_backfill']}",
+                "{'table':'orders','rows_per_second':5,'accept':['shared_backfill']}"
+            })
     void shouldBeginAgainForAFilterThatHasPassedOverRows(String request) throws IOException {
         post(201, "/v1/groups", "{'name':'mine','filter':{'where':'record.note == `changed`'}}");
         post(201, BACKFILLS, request);

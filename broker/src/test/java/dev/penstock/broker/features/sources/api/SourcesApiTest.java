@@ -35,12 +35,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SourcesApiTest extends OnTestNode {
 
     private static final String BACKFILLS = "/v1/sources/main/backfills";
+    private static final String EVERYBODY = "\"accept\":[\"shared_backfill\"]";
 
     @BeforeEach
     void haveEvents() {}
 
     private RawClient.RawResponse call(String method, String path, String body) throws IOException {
         return client.call(method, path, TestNode.ADMIN, body);
+    }
+
+    private RawClient.RawResponse startForEverybody(String body) throws IOException {
+        return call("POST", BACKFILLS, "{" + EVERYBODY + "," + body.substring(1));
     }
 
     private static JsonNode json(RawClient.RawResponse response) {
@@ -50,9 +55,9 @@ class SourcesApiTest extends OnTestNode {
     @Test
     void shouldBeginABackfillOnce() throws IOException {
         // when
-        RawClient.RawResponse first = call("POST", BACKFILLS, "{\"table\":\"public.orders\"}");
-        RawClient.RawResponse again = call("POST", BACKFILLS, "{\"table\":\"orders\"}");
-        RawClient.RawResponse other = call("POST", BACKFILLS, "{\"table\":\"orders\",\"where\":\"id > 5\"}");
+        RawClient.RawResponse first = startForEverybody("{\"table\":\"public.orders\"}");
+        RawClient.RawResponse again = startForEverybody("{\"table\":\"orders\"}");
+        RawClient.RawResponse other = startForEverybody("{\"table\":\"orders\",\"where\":\"id > 5\"}");
 
         // then
         assertThat(first.status()).isEqualTo(201);
@@ -69,9 +74,9 @@ class SourcesApiTest extends OnTestNode {
 
     @Test
     void shouldTakeEveryNameOfATable() throws IOException {
-        RawClient.RawResponse quoted = call("POST", BACKFILLS, "{\"table\":\"\\\"my.schema\\\".\\\"a.\\\"\\\"b\\\"\"}");
-        RawClient.RawResponse plain = call("POST", BACKFILLS, "{\"table\":\"Sales Dep.Näme\"}");
-        RawClient.RawResponse wrong = call("POST", BACKFILLS, "{\"table\":\"\\\"my.schema.t\"}");
+        RawClient.RawResponse quoted = startForEverybody("{\"table\":\"\\\"my.schema\\\".\\\"a.\\\"\\\"b\\\"\"}");
+        RawClient.RawResponse plain = startForEverybody("{\"table\":\"Sales Dep.Näme\"}");
+        RawClient.RawResponse wrong = startForEverybody("{\"table\":\"\\\"my.schema.t\"}");
 
         assertThat(json(quoted).path("table").asText()).isEqualTo("\"my.schema\".a.\"b");
         assertThat(json(plain).path("table").asText()).isEqualTo("Sales Dep.Näme");
@@ -105,7 +110,7 @@ class SourcesApiTest extends OnTestNode {
     @Test
     void shouldShowHowFarOneIsAndChangeIt() throws IOException {
         // given
-        call("POST", BACKFILLS, "{\"table\":\"public.orders\",\"where\":\"id > 5\",\"rows_per_second\":100}");
+        startForEverybody("{\"table\":\"public.orders\",\"where\":\"id > 5\",\"rows_per_second\":100}");
         node.stored
                 .append(new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
                 .join();
@@ -141,7 +146,7 @@ class SourcesApiTest extends OnTestNode {
 
     @Test
     void shouldSayWhyOneFailed() throws IOException {
-        call("POST", BACKFILLS, "{\"table\":\"public.orders\"}");
+        startForEverybody("{\"table\":\"public.orders\"}");
         node.stored
                 .append(new BackfillCommand.ChangeBackfill(
                         1, 1, BackfillState.Phase.FAILED, "table public.orders is gone"))
@@ -312,7 +317,7 @@ class SourcesApiTest extends OnTestNode {
 
         // when
         JsonNode accepted = json(call("POST", "/v1/sources/main/accept-gap", ""));
-        JsonNode resynced = json(call("POST", "/v1/sources/main/resync", ""));
+        JsonNode resynced = json(call("POST", "/v1/sources/main/resync", "{" + EVERYBODY + "}"));
 
         // then
         assertThat(accepted.toString())
@@ -330,7 +335,7 @@ class SourcesApiTest extends OnTestNode {
         node.gap =
                 Optional.of(CompletableFuture.completedFuture(new AcceptedGap(2, new Lsn(0x16B3748L), true, tables)));
 
-        JsonNode resynced = json(call("POST", "/v1/sources/main/resync", ""));
+        JsonNode resynced = json(call("POST", "/v1/sources/main/resync", "{" + EVERYBODY + "}"));
 
         assertThat(resynced.path("backfills")).hasSize(300);
         assertThat(json(call("GET", BACKFILLS + "/300", "")).path("state").asText())
@@ -340,8 +345,8 @@ class SourcesApiTest extends OnTestNode {
     @Test
     void shouldReadTheRowsThatANewGroupAsksFor() throws IOException {
         // given: one table's backfill has passed some rows, which the group would not get
-        call("POST", BACKFILLS, "{\"table\":\"public.items\"}");
-        call("POST", BACKFILLS, "{\"table\":\"audit.log\"}");
+        startForEverybody("{\"table\":\"public.items\"}");
+        startForEverybody("{\"table\":\"audit.log\"}");
         node.stored
                 .append(new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
                 .join();
