@@ -66,6 +66,14 @@ class ExistingRowsIT {
                         new Story(6, Way.ROW_FILTER, OPEN, OPEN, Set.of(Twist.PUBLISHED_HALFWAY), List.of(all))));
     }
 
+    @Test
+    void shouldGiveABystanderNoExistingRow(TestCluster cluster) {
+        Wish all = Wish.of(Kind.GROUP, Wish.ALL);
+        Wish mirror = Wish.of(Kind.MIRROR, Wish.ALL);
+
+        judge(cluster, Stream.of(new Story(7, Way.RESYNC, OPEN, OPEN, Set.of(Twist.QUIET), List.of(all, mirror))));
+    }
+
     private static void judge(TestCluster cluster, Stream<Story> stories) {
         ExecutorService threads = Executors.newFixedThreadPool(3);
         List<CompletableFuture<Optional<String>>> runs = stories.map(

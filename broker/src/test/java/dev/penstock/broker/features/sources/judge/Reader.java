@@ -77,6 +77,15 @@ final class Reader implements AutoCloseable {
         }
     }
 
+    /** Creates a group that selects everything, and that no request names. */
+    void createAsBystander(String start) throws IOException {
+        api.post(
+                "groups",
+                "{'name':'%s','stream':'%s','start':'%s','visibility_timeout':'10s','filter':{'tables':['app.orders']}}"
+                        .formatted(name, stream, start));
+        new Thread(consumer, name).start();
+    }
+
     /** A mirror and a timer read the existing rows by themselves. */
     void askForExistingRows() throws IOException {
         if (wish.kind() != Kind.MIRROR && wish.kind() != Kind.TIMER) {

@@ -76,6 +76,12 @@ record Story(long seed, Way way, Pending.State before, Pending.State after, Set<
         return twists.contains(twist);
     }
 
+    /** Returns whether a request names everybody for the rows of the orders. */
+    boolean namesEverybody() {
+        return wishes.stream()
+                .anyMatch(wish -> wish.audience() == Wish.Audience.SHARED && wish.kind() != Wish.Kind.DOCUMENTS);
+    }
+
     boolean hasStandby() {
         return before == Pending.State.AWAITS_STANDBY || after == Pending.State.AWAITS_STANDBY;
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
 
 /**
  * Plays a story with a source and a Postgres of its own. No step depends on time: a transaction ends only when each reader is done or names a
@@ -27,6 +28,7 @@ final class Trial implements AutoCloseable {
     private final Story story;
     private final Shop shop;
     private final List<Reader> readers = new ArrayList<>();
+    private final List<Reader> bystanders = new ArrayList<>();
     private final List<Pending> pending = new ArrayList<>();
 
     Trial(TestCluster cluster, String name, Story story) throws IOException, SQLException {
@@ -85,6 +87,40 @@ final class Trial implements AutoCloseable {
         for (Reader reader : readers) {
             new Verdict(story, shop, reader).require();
         }
+        if (!story.namesEverybody()) {
+            requireBystandersSpared();
+        }
+    }
+
+    /** A consumer gets existing rows only if it keeps a copy or a request names it, also if it comes later and reads the whole stream. */
+    private void requireBystandersSpared() throws Exception {
+        addBystander("earliest");
+        for (Reader bystander : bystanders) {
+            bystander.beginWait();
+            until("the bystander", bystander::isDone);
+            assertThat(bystander.events().stream()
+                            .filter(event -> event.get("action").asText().equals("read"))
+                            .count())
+                    .as("the existing rows that the bystander %s has got", bystander.name)
+                    .isZero();
+        }
+    }
+
+    private void addBystander(String start) throws IOException {
+        Reader bystander = new Reader(api, name, name + "b" + bystanders.size(), Wish.of(Wish.Kind.GROUP, Wish.ALL));
+        bystanders.add(bystander);
+        bystander.createAsBystander(start);
+    }
+
+    /** A mirror keeps a copy, so it needs no name. */
+    private String resyncRequest() {
+        return story.namesEverybody()
+                ? "{'accept':['shared_backfill']}"
+                : readers.stream()
+                        .filter(reader ->
+                                reader.wish.kind() == Wish.Kind.GROUP || reader.wish.kind() == Wish.Kind.WEBHOOK)
+                        .map(reader -> "'" + reader.name + "'")
+                        .collect(Collectors.joining(",", "{'groups':[", "]}"));
     }
 
     private void prepareSource() throws Exception {
@@ -142,7 +178,7 @@ final class Trial implements AutoCloseable {
             case RESYNC -> {
                 synchronized (LEADER) {
                     awaitSource("stopped");
-                    api.post(source + "/resync", "{\"accept\":[\"shared_backfill\"]}");
+                    api.post(source + "/resync", resyncRequest());
                 }
             }
         }
@@ -155,6 +191,7 @@ final class Trial implements AutoCloseable {
             readers.add(reader);
             reader.create(shop);
         }
+        addBystander("latest");
     }
 
     private void askForExistingRows() throws IOException {
@@ -230,6 +267,7 @@ final class Trial implements AutoCloseable {
     public void close() throws IOException {
         try (shop) {
             readers.forEach(Reader::close);
+            bystanders.forEach(Reader::close);
             synchronized (LEADER) {
                 api.cluster().deleteSource(name);
             }
