@@ -49,7 +49,7 @@ public final class BackfillService {
     /**
      * A request that names no consumer.
      *
-     * @param table a name or a pattern, as it was given
+     * @param table a name or a pattern, with its schema
      */
     public record Unnamed(String source, String table, String where, int rowsPerSecond) {}
 

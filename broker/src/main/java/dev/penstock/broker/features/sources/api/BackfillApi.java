@@ -138,7 +138,10 @@ public final class BackfillApi {
             String source, StartBackfillRequest request, Found found) {
         String where = request.where();
         int rate = request.rowsPerSecond().orElse(0);
-        BackfillService.Unnamed unnamed = new BackfillService.Unnamed(source, request.table(), where, rate);
+        String table = isPattern(request.table())
+                ? TablePattern.parseOrPublic(request.table()).text()
+                : checkedTable(request.table()).text();
+        BackfillService.Unnamed unnamed = new BackfillService.Unnamed(source, table, where, rate);
         return readers.read(() -> backfills.list(source))
                 .thenCompose(known -> readers.read(() -> backfills.copies(unnamed, found))
                         .thenCompose(copies -> backfills

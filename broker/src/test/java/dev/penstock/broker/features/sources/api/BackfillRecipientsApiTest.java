@@ -124,7 +124,7 @@ class BackfillRecipientsApiTest extends OnTestNode {
 
         assertThat(refusal.get("detail").asText())
                 .contains(
-                        "`penstock backfill start items --source main --where 'id > 5' --rate 7 --group items-hook`",
+                        "`penstock backfill start public.items --source main --where 'id > 5' --rate 7 --group items-hook`",
                         "--group all`")
                 .doesNotContain("shared_backfill", "inserts", "log-hook");
         assertThat(backfills()).isEmpty();
