@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
  */
 public final class TablePattern {
 
+    /** The pattern that selects all tables, also later ones. */
+    public static final String ALL = "*.*";
+
     private static final String EVERY_TABLE = ".*";
 
     private final String text;
@@ -29,6 +32,12 @@ public final class TablePattern {
 
         int characters() {
             return pieces.stream().mapToInt(String::length).sum();
+        }
+
+        boolean mayOverlap(Part other) {
+            return name().map(other::matches)
+                    .or(() -> other.name().map(this::matches))
+                    .orElse(true);
         }
 
         String like() {
@@ -105,6 +114,11 @@ public final class TablePattern {
 
     public boolean matchesSchema(String schemaName) {
         return schema.matches(schemaName);
+    }
+
+    /** Returns false if no table can match both. Two parts that both have a wildcard count as overlapping. */
+    public boolean mayOverlap(TablePattern other) {
+        return schema.mayOverlap(other.schema) && table.mayOverlap(other.table);
     }
 
     /** The one table that it stands for; empty if it has a wildcard. */

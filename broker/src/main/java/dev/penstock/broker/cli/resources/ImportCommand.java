@@ -48,7 +48,7 @@ public final class ImportCommand implements Runnable {
         }
         if (!result.drafts().isEmpty()) {
             out.println();
-            out.println("# These are inactive or lack a function. Complete them, then move them up.");
+            out.println("# These would deliver what Sequin does not. Complete them, then move them up.");
             ResourceYaml.text(result.drafts()).lines().forEach(line -> out.println("# " + line));
         }
         result.notes().stream()

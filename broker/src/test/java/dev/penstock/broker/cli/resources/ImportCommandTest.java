@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ImportCommandTest {
 
@@ -111,6 +113,34 @@ class ImportCommandTest {
             CliRun plan = cluster.with(run.out(), "plan");
             assertThat(plan.out()).as(plan.err()).contains("7 changes planned.");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            source.only_tables   | source: {only_tables: [orders]}
+            source.tables        | source: {include_schemas: [public], tables: [orders]}
+            row_filter           | row_filter: paid
+            tables[0].actions    | tables: [{name: orders, actions: [insert]}]
+            filters[0].negated   | filters: [{column_name: a, operator: is null, negated: true}]
+            destination.filter   | destination: {type: sequin_stream, filter: paid}
+            transform            | transform: partial
+            source               | table: orders, source: {include_tables: [users]}
+            """)
+    void shouldNotConvertASinkWithAMemberThatMayNarrowWhatItGets(String key, String members) throws IOException {
+        Path sequin = Files.writeString(home.resolve("sequin.yaml"), """
+                functions: [{name: partial, type: path, path: record, without: [card]}]
+                sinks:
+                  - {name: narrow, database: shop, %s}
+                  - {name: whole, database: shop, load_shedding_policy: pause_on_full, destination: {type: sequin_stream}}
+                """.formatted(
+                        members.contains("destination") ? members : members + ", destination: {type: sequin_stream}"));
+
+        CliRun run = CliRun.of(home, "import", sequin.toString());
+
+        JsonNode groups = new YAMLMapper().readTree(run.out()).path("groups");
+        assertThat(groups.findValuesAsText("name")).containsExactly("whole");
+        assertThat(groups.at("/0/filter/tables")).hasToString("[\"*.*\"]");
+        assertThat(run.err()).contains("sinks[0]." + key + ": the sink is commented out, because");
     }
 
     @Test

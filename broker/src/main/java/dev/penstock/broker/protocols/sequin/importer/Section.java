@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** An object of Sequin's file. It remembers which keys were read, so that all others can be listed. One thread. */
 final class Section {
@@ -25,6 +26,9 @@ final class Section {
     /** What the sections of one file share. */
     record Context(
             Map<String, String> environment, VariableNames variables, Set<Problem> notes, Set<Problem> mistakes) {}
+
+    /** A key that nobody has read, and its path below the section that was asked. */
+    record Unread(Section owner, String name, String path) {}
 
     private final JsonNode json;
     private final String key;
@@ -137,11 +141,18 @@ final class Section {
     }
 
     void noteUnread() {
-        names().stream()
+        unread().forEach(one -> one.owner.note(one.name, "not converted"));
+    }
+
+    /** Returns the keys that were not read so far, also those of the sections below this one. */
+    List<Unread> unread() {
+        Stream<Unread> own = names().stream()
                 .filter(name -> has(name) && !read.contains(name))
-                .toList()
-                .forEach(name -> note(name, "not converted"));
-        children.values().forEach(Section::noteUnread);
+                .map(name -> new Unread(this, name, name));
+        Stream<Unread> below = children.entrySet().stream()
+                .flatMap(child -> child.getValue().unread().stream()
+                        .map(one -> new Unread(one.owner, one.name, child.getKey() + "." + one.path)));
+        return Stream.concat(own, below).toList();
     }
 
     private List<JsonNode> items(String name) {

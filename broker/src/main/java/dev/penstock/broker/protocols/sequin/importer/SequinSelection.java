@@ -2,6 +2,7 @@ package dev.penstock.broker.protocols.sequin.importer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.text.Excerpt;
+import dev.penstock.storage.model.TablePattern;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +22,28 @@ final class SequinSelection {
     private static final Pattern COMPARISON = Pattern.compile(
             "record\\[\"\\w+\"] *(==|!=|<=?|>=?) *(\"[^\"\\\\#]*\"|-?[0-9]+(\\.[0-9]+)?|true|false|nil)");
     private static final Pattern PATH = Pattern.compile("(record|changes)(\\.[A-Za-z_]\\w*)*+|action");
+
+    /** The members of a sink that are known not to decide what it gets. Any other one that is not converted may narrow that. */
+    private static final Set<String> HARMLESS = Set.of(
+            "ack_wait_ms",
+            "annotations",
+            "batch_size",
+            "batch_timeout_ms",
+            "consumer_start",
+            "description",
+            "load_shedding_policy",
+            "max_ack_pending",
+            "max_memory_mb",
+            "max_storage_mb",
+            "max_waiting",
+            "timestamp_format");
+
+    /** A destination says where messages go, unless a member is named like one that selects them. */
+    private static final Pattern SELECTING =
+            Pattern.compile("(?i)table|schema|column|filter|action|transform|routing|function|source");
+
+    private static final Set<String> OF_FUNCTION =
+            Set.of("name", "description", "type", "path", "code", "function", "transform");
 
     private final Section root;
     private final Section sink;
@@ -42,7 +65,7 @@ final class SequinSelection {
             members.put("ordering", isGrouped ? "key" : "none");
         }
         sink.sections("tables").forEach(table -> keyColumns(table, table.required("name")));
-        keyColumns(sink, sink.text("table").orElse("*.*"));
+        keyColumns(sink, sink.text("table").orElse(TablePattern.ALL));
         if (isGrouped && members.path("ordering").asText().equals("none")) {
             members.remove("key_columns");
         }
@@ -71,7 +94,22 @@ final class SequinSelection {
         if (!sink.text("status").orElse("active").equals("active")) {
             incomplete("status", "it is not active");
         }
+        for (Section.Unread unread : sink.unread()) {
+            if (mayNarrow(unread)) {
+                incomplete(unread.owner(), unread.name(), "this member is unknown, and may narrow what the sink gets");
+            }
+        }
+        // A draft does not get the pattern, because what it lacks may be its tables.
+        if (isComplete && !filter.has("tables")) {
+            filter.putArray("tables").add(TablePattern.ALL);
+        }
         return isComplete;
+    }
+
+    private static boolean mayNarrow(Section.Unread member) {
+        return member.path().startsWith("destination.")
+                ? SELECTING.matcher(member.name()).find()
+                : !HARMLESS.contains(member.path());
     }
 
     static String quoted(String text) {
@@ -99,6 +137,12 @@ final class SequinSelection {
         if ((source.has("include_tables") && tables.isEmpty())
                 || (source.has("include_schemas") && schemas.isEmpty())) {
             incomplete("source", "it includes nothing");
+        }
+        if ((sink.has("table") && source.has("include_tables"))
+                || (sink.has("schema") && source.has("include_schemas"))) {
+            incomplete(
+                    "source",
+                    "the sink names its tables or schemas in two ways, and may get only those that both have");
         }
         source.texts("exclude_schemas").forEach(schema -> conditions.add("metadata.schema != " + quoted(schema)));
         for (String table : source.texts("exclude_tables")) {
@@ -150,7 +194,14 @@ final class SequinSelection {
         String path = definition.flatMap(found -> found.text("path")).orElse("");
         Matcher code = FILTER.matcher(
                 definition.flatMap(found -> found.text("code")).orElse("").strip());
-        if (use.equals("transform") && PATH.matcher(path).matches()) {
+        boolean isKnown = Stream.concat(function.stream(), definition.stream())
+                        .allMatch(found -> OF_FUNCTION.containsAll(found.names()))
+                && definition
+                        .filter(found -> found.has("path") && found.has("code"))
+                        .isEmpty();
+        if (!isKnown) {
+            incomplete(use, "this function has members that cannot be translated");
+        } else if (use.equals("transform") && PATH.matcher(path).matches()) {
             members.putObject("transform").put("body", path);
         } else if (use.equals("filter")
                 && code.matches()
@@ -171,7 +222,11 @@ final class SequinSelection {
     }
 
     private void incomplete(String key, String why) {
-        sink.note(key, "the sink is commented out, because " + why);
+        incomplete(sink, key, why);
+    }
+
+    private void incomplete(Section owner, String key, String why) {
+        owner.note(key, "the sink is commented out, because " + why);
         isComplete = false;
     }
 }
