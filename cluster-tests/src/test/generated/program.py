@@ -52,11 +52,11 @@ assert streams.read_events("main", offset=event.offset, wait="20s").events[0]["i
 assert streams.trace_event("main", event.offset).id == event.id
 
 webhooks = api.WebhooksApi(client)
-assert webhooks.create_webhook({"name": "python-hook", "url": NOWHERE}).secret
+assert webhooks.create_webhook({"name": "python-hook", "url": NOWHERE, "filter": {"tables": ["*.*"]}}).secret
 assert webhooks.list_webhooks().webhooks[0].name == "python-hook"
 sinks = api.SinksApi(client)
 assert "kafka" in [kind.name for kind in sinks.list_sink_types().types]
-sink = api.NewSink.from_dict({"name": "python-sink", "type": "webhook", "url": NOWHERE})
+sink = api.NewSink.from_dict({"name": "python-sink", "type": "webhook", "url": NOWHERE, "filter": {"tables": ["*.*"]}})
 assert sinks.create_sink(sink).type == "webhook"
 assert sinks.show_sink("python-sink").stream == "main"
 

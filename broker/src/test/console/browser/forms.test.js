@@ -30,7 +30,7 @@ onTheDemo('the console with forms', {
 
     async 'should ask for the value of a secret header that is renamed'(tab, demo) {
         await api(demo, 'POST', 'webhooks',
-            {name: 'renamed', url: 'http://127.0.0.1:1/', headers: {'X-Old': 'sesame'}, filter: {actions: ['truncate']}});
+            {name: 'renamed', url: 'http://127.0.0.1:1/', headers: {'X-Old': 'sesame'}, filter: {tables: ['*.*'], actions: ['truncate']}});
         await visit(tab, '#/consumers/renamed');
         await press(tab, 'Edit the endpoint');
         await type(tab, 'Name of header 1', 'X-New');

@@ -2,13 +2,14 @@
 import assert from 'node:assert/strict';
 import {api, sql, until} from './programs.js';
 import {onTheDemo} from './suite.js';
-import {confirm, loseAnswer, press, pressAndConfirm, sees, type, visit} from './tab.js';
+import {confirm, loseAnswer, press, pressAndConfirm, sees, tick, type, visit} from './tab.js';
 
 onTheDemo('the console with interruptions', {
     async 'should keep the error of a long form in sight, and explain a name that a lost answer has taken'(tab, demo) {
         await visit(tab, '#/new-destination?purpose=endpoint');
         await type(tab, 'Name', 'unheard');
         await type(tab, 'URL', 'http://127.0.0.1:1/');
+        await tick(tab, /^All tables/);
         await type(tab, 'Expression', 'false');
         await loseAnswer(tab, 'webhooks');
         await press(tab, 'Add the destination');
@@ -34,7 +35,8 @@ onTheDemo('the console with interruptions', {
     },
 
     async 'should lock a second rotation during the overlap of the first'(tab, demo) {
-        await api(demo, 'POST', 'webhooks', {name: 'twice', url: 'http://127.0.0.1:1/', filter: {actions: ['truncate']}});
+        await api(demo, 'POST', 'webhooks',
+            {name: 'twice', url: 'http://127.0.0.1:1/', filter: {tables: ['*.*'], actions: ['truncate']}});
         await visit(tab, '#/destinations/twice');
         await pressAndConfirm(tab, 'Rotate the secret');
         await confirm(tab, 'Done');

@@ -21,7 +21,7 @@ async function edit(tab, node) {
     assert.deepEqual([group.backoff, group.max_rate, group.max_in_flight], ['5s', 0.5, 3]);
 
     await api(node, 'POST', 'webhooks',
-        {name: 'moved', url: 'http://127.0.0.1:1/old', headers: {'X-Token': 'sesame'}, filter: {actions: ['truncate']}});
+        {name: 'moved', url: 'http://127.0.0.1:1/old', headers: {'X-Token': 'sesame'}, filter: {tables: ['*.*'], actions: ['truncate']}});
     await visit(tab, '#/consumers/moved');
     await press(tab, 'Edit the endpoint');
     await type(tab, 'URL', 'http://127.0.0.1:1/new');

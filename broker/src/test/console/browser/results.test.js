@@ -62,7 +62,7 @@ onANode('the console with results that differ from the request', {
     async 'should tell that a resumed destination is disabled again'(tab, node, context) {
         const port = await serve(context, (_request, response) => response.writeHead(410).end());
         await database(node);
-        await api(node, 'POST', 'webhooks', {name: 'gone', stream: STREAM, url: `http://127.0.0.1:${port}/`});
+        await api(node, 'POST', 'webhooks', {name: 'gone', stream: STREAM, url: `http://127.0.0.1:${port}/`, filter: {tables: ['*.*']}});
         await change(node, 'insert into notes values (3)');
         await visit(tab, '#/destinations/gone');
         await press(tab, 'Resume');
@@ -109,7 +109,7 @@ onANode('the console with results that differ from the request', {
     async 'should show the files of an archive, how far it reaches, and its fills'(tab, node) {
         const end = await change(node, 'insert into notes values (30)') + 1;
         await api(node, 'POST', 'sinks', {name: 'kept', stream: STREAM, type: 'archive', target: join(DIRECTORY, 'kept'),
-            start: 'earliest', file_age: '1s', backfill_every: '0s'});
+            filter: {tables: ['*.*']}, start: 'earliest', file_age: '1s', backfill_every: '0s'});
         await visit(tab, '#/destinations/kept?tab=attempts');
         await sees(tab.getByRole('row', {name: /Written.*\.jsonl\.gz/}), `from 0 until ${end}`);
         await assertAccessible(tab);

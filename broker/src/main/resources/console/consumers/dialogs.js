@@ -147,7 +147,8 @@ export const Settings = component(({group}) => {
         !group.queue && [
             modeFields(group, fields, set),
             can(group, 'filter') && [
-                filterFields(group.stream, published, fields.filter, (filter) => set({filter})),
+                filterFields(group.stream, published, fields.filter, (filter) => set({filter}),
+                    {sendsOut: group.delivery === 'sink' || group.delivery === 'webhook'}),
                 removalField(fields, group.delivery === 'sink', (removes) => set({removes})),
             ],
             change.filter && filterEffects(group, change.filter),

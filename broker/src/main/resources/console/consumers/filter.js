@@ -17,12 +17,19 @@ import {Conditions} from './conditions.js';
 const TABLES_SHOWN = 24;
 const MATCHES_SHOWN = 5;
 
+/** The pattern that selects all tables, also later ones. */
+export const ALL_TABLES = '*.*';
+
 /** An empty list would select nothing, so it is left out. @param {Api.Filter} filter @returns {Api.Filter} */
 export const tidy = ({tables, actions: chosen, where}) =>
     ({tables: tables?.length ? tables : undefined, actions: chosen?.length ? chosen : undefined, where: where?.trim() || undefined});
 
-/** @type {Component<{stream: string, names: string[], chosen: string[], onChange: (tables: string[]) => void}>} */
-const Tables = component(({stream, names, chosen, onChange}) => {
+/**
+ * A webhook or a sink `sendsOut` its events, and gets all tables only if somebody says so.
+ * @type {Component<{stream: string, names: string[], chosen: string[], sendsOut: boolean, isRequired: boolean,
+ *     onChange: (tables: string[]) => void}>}
+ */
+const Tables = component(({stream, names, chosen, sendsOut, isRequired, onChange}) => {
     const derived = useDerivedTables(stream);
     const [search, setSearch] = useState('');
     const [first] = useState(chosen);
@@ -30,10 +37,11 @@ const Tables = component(({stream, names, chosen, onChange}) => {
     const found = all.filter((name) => isFound(name, search));
     const whole = useWholeName(stream, found.length === 0 ? search : '').name;
     const typed = whole ? [whole] : [];
-    const shown = [...new Set([...found.slice(0, TABLES_SHOWN), ...typed, ...chosen])];
+    const shown = [...new Set([...found.slice(0, TABLES_SHOWN), ...typed, ...chosen])].filter((name) => !sendsOut || name !== ALL_TABLES);
     const matching = search.trim() ? [...found, ...typed] : [];
     const [only] = matching.length === 1 ? matching : [];
     const isLeftOut = search.trim() !== '' && !matching.some((name) => chosen.includes(name));
+    const ifNone = isRequired && chosen.length === 0 ? 'Tick the tables that it is to get.' : undefined;
     // Enter can come before the node has completed the name.
     const [entered, setEntered] = useState('');
     useEffect(() => {
@@ -45,20 +53,27 @@ const Tables = component(({stream, names, chosen, onChange}) => {
     return fieldset('Tables',
         h('div.unlabelled', Field({label: 'Search the tables', type: 'search', value: search, onInput: setSearch,
             onEnter: () => setEntered(search),
-            refusal: isLeftOut ? 'Tick a table that this search finds, or empty the field.' : undefined,
+            refusal: isLeftOut ? 'Tick a table that this search finds, or empty the field.' : ifNone,
             placeholder: 'Search, or type a pattern such as tenant_*.orders'})),
         h('div.checks', shown.map((name) => h('div', {key: name},
             checkbox(isolated(name), chosen.includes(name), (checked) => onChange(toggled(chosen, name, checked)))))),
+        sendsOut && checkbox('All tables, also later ones', chosen.includes(ALL_TABLES),
+            (checked) => onChange(toggled(chosen, ALL_TABLES, checked))),
         h('p.hint', found.length > TABLES_SHOWN && `Search to see the other ${count(found.length - TABLES_SHOWN)}. `,
-            'If you tick none, it gets all tables, including those that you publish later.',
+            sendsOut ? 'It sends out the tables that you tick.'
+                : 'If you tick none, it gets all tables, including those that you publish later.',
             derived.length > 0 && ' It gets documents and firings only if you tick their table.'));
 });
 
-/** @param {string} stream @param {Api.Table[]} published @param {Api.Filter} filter @param {(filter: Api.Filter) => void} onChange */
-export function filterFields(stream, published, filter, onChange, hasActions = true) {
+/**
+ * @param {string} stream @param {Api.Table[]} published @param {Api.Filter} filter @param {(filter: Api.Filter) => void} onChange
+ * @param {{hasActions?: boolean, sendsOut?: boolean, isNew?: boolean}} [consumer]
+ */
+export function filterFields(stream, published, filter, onChange, {hasActions = true, sendsOut = false, isNew = false} = {}) {
     const chosen = filter.actions ?? [];
     return [
         Tables({stream, names: published.map(({name}) => name), chosen: filter.tables ?? [],
+            sendsOut, isRequired: sendsOut && isNew && chosen.join() !== 'message',
             onChange: (tables) => onChange({...filter, tables})}),
         hasActions && fieldset('Actions',
             h('div.actions', [...new Set([...ACTIONS, ...chosen])].map((action) =>

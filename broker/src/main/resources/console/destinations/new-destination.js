@@ -4,6 +4,7 @@ import {useQuery} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {maxDeliveriesField, removalField} from '../consumers/dialogs.js';
+import {ALL_TABLES} from '../consumers/filter.js';
 import {WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
 import {can} from '../logic/consumers.js';
@@ -37,7 +38,7 @@ const NewWebhook = component(({stream, choice, table, all}) => {
     const definitions = definitionsOf(all, 'webhook');
     const endpoint = endpointOf(definitions, fields);
     return GroupForm({
-        stream, choice, fields, set, onCreated, getsEvents: true, label: LABEL,
+        stream, choice, fields, set, onCreated, getsEvents: true, sendsOut: true, label: LABEL,
         more: [removalField(fields, false, (removes) => set({removes})), OldValues({stream, fields, set})],
         action: actions.createWebhook(consumerOf(stream, fields), endpoint, definitions),
     },
@@ -62,7 +63,7 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
     const {paced_backfill: copiesRows, ...consumer} = consumerOf(stream, fields);
     const action = actions.createSink({...consumer, backfill: copiesRows}, type, settings, definitions);
     return GroupForm({
-        stream, choice, fields, set, onCreated, action, getsEvents: !isMirror, label: LABEL,
+        stream, choice, fields, set, onCreated, action, getsEvents: !isMirror, sendsOut: true, label: LABEL,
         next: purpose.keepsRows ? 'destinations' : 'try',
         more: !isMirror && [removalField(fields, true, (removes) => set({removes})), startChoice(fields, set),
             OldValues({stream, fields, set})],
@@ -83,7 +84,8 @@ const NewUnfiltered = component(({stream, choice, all, purpose}) => {
     const untouched = {};
     const [fields, set, onCreated] = useGroupFields({...firstFields(undefined), sink: untouched}, [], purpose.name);
     const definitions = definitionsOf(all, type);
-    const action = actions.createSink(consumerOf(stream, fields), type, changesOf(definitions, fields.sink), definitions);
+    const consumer = consumerOf(stream, {...fields, filter: {tables: [ALL_TABLES]}});
+    const action = actions.createSink(consumer, type, changesOf(definitions, fields.sink), definitions);
     const {busy, error, run} = useRunner();
     async function create() {
         announce(action, outcomes.created(await send(action)));
@@ -94,6 +96,7 @@ const NewUnfiltered = component(({stream, choice, all, purpose}) => {
         card({title: 'Where the stream goes', actions: helpLink('sinks')},
             fieldRow(Field({label: 'Name', value: fields.name, onInput: (name) => set({name}), required: true, pattern: NAME_PATTERN,
                 placeholder: 'lake', hint: 'Letters, digits, - and _.'}), choice),
+            h('p.hint', 'It gets all tables, also those that you add to the source later.'),
             sinkFields(definitions, fields.sink, (sink) => set({sink}), {}, (one) => isAlwaysShown(one) || one.name === 'endpoint'),
             sinkTest(actions.testDestination(action))),
         shape(stream, fields, set, {formats: purpose.formats, reshapes: can(typeOf(all, type), 'reshape')}),

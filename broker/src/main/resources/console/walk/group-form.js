@@ -109,10 +109,10 @@ export const OldValues = component(({stream, fields, set}) => {
  * Actions apply only if it `getsEvents`, and not rows.
  * @type {Component<{stream: string, choice: Child, fields: Fields, set: Setter, more?: Child, getsEvents: boolean,
  *     action: Api.Action<Api.Created<{name: string, secret?: string}>>, label: string, refusal?: string, next?: string,
- *     onCreated: () => void}>}
+ *     sendsOut?: boolean, onCreated: () => void}>}
  */
 export const GroupForm = component((props) => {
-    const {stream, choice, fields, set, more, getsEvents, label, refusal, next = 'try', children} = props;
+    const {stream, choice, fields, set, more, getsEvents, sendsOut = false, label, refusal, next = 'try', children} = props;
     const {accepting, failure} = useRisks(stream);
     const action = accepting(props.action);
     const published = useTables(stream) ?? [];
@@ -129,7 +129,7 @@ export const GroupForm = component((props) => {
         card({title: 'What it gets'},
             fieldRow(Field({label: 'Name', value: fields.name, onInput: (name) => set({name}), required: true, pattern: NAME_PATTERN,
                 placeholder: 'billing', hint: 'Letters, digits, - and _.'}), choice),
-            filterFields(stream, published, fields.filter, (filter) => set({filter}), getsEvents),
+            filterFields(stream, published, fields.filter, (filter) => set({filter}), {hasActions: getsEvents, sendsOut, isNew: true}),
             more),
         h('aside', {'aria-label': 'Trial of the filter'}, h('div.sticky', {tabIndex: 0},
             card({title: 'Your filter on real events'}, FilterTrial({stream, filter: filterOf(fields),

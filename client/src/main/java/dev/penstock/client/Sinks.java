@@ -54,7 +54,8 @@ public final class Sinks {
     /**
      * Creates a sink without testing its destination. Returns an existing one with the same settings, unless it is a webhook.
      *
-     * @param group name, start, filter and the other settings of a group; it is ordered by key unless it says otherwise
+     * @param group name, start, filter and the other settings of a group; it is ordered by key unless it says otherwise.
+     *     It must name its tables, and {@code *.*} stands for all, also later ones
      * @param type such as {@code kafka} or {@code postgres}
      */
     public SinkInfo create(GroupSpec group, String type, Map<String, ?> settings) {

@@ -185,7 +185,7 @@ public final class Webhooks {
      * Creates a webhook, and returns its signing secret in {@link WebhookInfo#secret}. The client does not repeat this
      * request: after {@link PenstockException#NO_ANSWER} check whether the webhook exists, and rotate its secret.
      *
-     * @param group name, start, filter and order
+     * @param group name, start, filter and order. It must name its tables, and {@code *.*} stands for all, also later ones
      * @param endpoint settings with a URL
      */
     public WebhookInfo create(GroupSpec group, Settings endpoint) {

@@ -107,7 +107,7 @@ class ArchiveIT {
         try (TestEndpoint endpoint = new TestEndpoint()) {
             Shell.Job first = dev(options);
             sql("create table notes (body text primary key)");
-            shell.run("./penstock webhooks add app " + endpoint.url("/"));
+            shell.run("./penstock webhooks add app --table public.notes " + endpoint.url("/"));
             assertThat(shell.run("exec ./penstock export")).contains("disk_share: 70");
             first.stop();
             assertThat(shell.run(1, "exec ./penstock dev" + options + " --database-url " + databaseUrl))

@@ -14,7 +14,7 @@ public enum Ability {
     SEEK("be moved by a seek", "create another one with the start that you want"),
     REPLAY("get a range again beside its live messages", "move it back with a seek if it has a position"),
     END("have an end", "leave out 'until'"),
-    FILTER("have a filter", "leave out 'filter'"),
+    FILTER("have a filter", "give an archive only the tables '*.*' and a queue no 'filter'"),
     ROWS("deliver only the newest version of each row", "leave out 'mode'"),
     DELAY("delay its events", "leave out 'delay'"),
     DEAD_LETTERS("have dead letters", "leave out 'max_deliveries' and 'dead_letter_group'"),

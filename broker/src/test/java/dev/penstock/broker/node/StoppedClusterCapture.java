@@ -156,12 +156,12 @@ class StoppedClusterCapture {
         client.createGroup(group(STRICT).inAnyOrder().atMostDelivered(1));
         client.webhooks()
                 .create(
-                        group(WEBHOOK).inAnyOrder(),
+                        group(WEBHOOK).ofTables(List.of("*.*")).inAnyOrder(),
                         new Webhooks.Settings(endpoint.url("/"), null, null, null, null, null, Map.of(), null, null));
         String database = cluster.postgres().url("postgres", DESTINATION);
         client.sinks()
                 .create(
-                        group(SINK).accepting("missing_old_values"),
+                        group(SINK).ofTables(List.of("*.*")).accepting("missing_old_values"),
                         "postgres",
                         Map.of("database", database, "create_tables", true, "write_mode", "audit", "timeout", "10m"));
     }

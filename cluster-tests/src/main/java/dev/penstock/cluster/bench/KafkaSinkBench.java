@@ -57,7 +57,8 @@ final class KafkaSinkBench {
         try (KafkaProcess kafka = new KafkaProcess(run.directory("kafka"), port, port + 1, List.of("-Xmx512m"))) {
             Map<String, Object> settings =
                     Map.of("brokers", List.of(kafka.address()), "transform", Map.of("format", "debezium"));
-            client.sinks().create(GroupSpec.named(SINK).on(ClusterRig.STREAM), "kafka", settings);
+            client.sinks()
+                    .create(GroupSpec.named(SINK).ofTables(List.of("*.*")).on(ClusterRig.STREAM), "kafka", settings);
             SourceSlot slot = new SourceSlot(run, rig);
             run.step("warming up");
             long end = rig.logEnd() + rows;

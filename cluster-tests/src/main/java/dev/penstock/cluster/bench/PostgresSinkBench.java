@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -98,7 +99,10 @@ final class PostgresSinkBench {
         sink = "bench_copy_" + ++sinks;
         client.sinks()
                 .create(
-                        GroupSpec.named(sink).on(ClusterRig.STREAM).from(start),
+                        GroupSpec.named(sink)
+                                .ofTables(List.of("*.*"))
+                                .on(ClusterRig.STREAM)
+                                .from(start),
                         "postgres",
                         Map.of("database", destination.postgres().url(), "mirror", mirrors));
     }

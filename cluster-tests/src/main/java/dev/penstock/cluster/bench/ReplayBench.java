@@ -81,7 +81,13 @@ public final class ReplayBench implements Benchmark {
     private void writeRange(BenchRun run, ClusterRig rig, PenstockClient client) throws Exception {
         Map<String, String> settings = Map.of("target", run.directory("archive").toString(), "file_age", "1s");
         client.sinks()
-                .create(GroupSpec.named(ARCHIVE).on(ClusterRig.STREAM).from(StartAt.earliest()), "archive", settings);
+                .create(
+                        GroupSpec.named(ARCHIVE)
+                                .ofTables(List.of("*.*"))
+                                .on(ClusterRig.STREAM)
+                                .from(StartAt.earliest()),
+                        "archive",
+                        settings);
         run.step("writing " + rows * CHANGES_OF_A_ROW + " events");
         Backlog.write(run.postgres().jdbcUrl(), rows, 1_000);
         for (int changes = 2; changes <= CHANGES_OF_A_ROW; changes++) {

@@ -78,7 +78,7 @@ class ArchiveBranchClusterIT extends OnArchivingCluster {
     }
 
     private void assertRefusals() throws Exception {
-        assertThat(refused("sinks", "add", "archive", "other", "--target", plain()))
+        assertThat(refused("sinks", "add", "archive", "other", "--table", "*.*", "--target", plain()))
                 .contains("archive of another cluster or sink");
         assertThat(refused("sinks", "add", "archive", "few", "--target", plain() + "2", "--table", "public.items"))
                 .contains("cannot have a filter");

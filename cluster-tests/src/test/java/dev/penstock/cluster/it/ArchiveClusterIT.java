@@ -90,7 +90,7 @@ class ArchiveClusterIT extends OnArchivingCluster {
         settings.put("transform", Transform.none().exclude("public.items", "card"));
         await().atMost(TIMEOUT)
                 .until(() -> client().sinks().test(GroupSpec.named("lake"), "archive", settings), Sinks.Tested::ok);
-        client().sinks().create(GroupSpec.named("lake"), "archive", settings);
+        client().sinks().create(GroupSpec.named("lake").ofTables(List.of("*.*")), "archive", settings);
         return access;
     }
 

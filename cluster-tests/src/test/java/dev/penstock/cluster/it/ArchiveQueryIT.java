@@ -343,7 +343,7 @@ class ArchiveQueryIT {
 
     private void startArchive() throws Exception {
         cluster.addSource();
-        GroupSpec sink = cluster.group(LAKE).from(StartAt.earliest());
+        GroupSpec sink = cluster.group(LAKE).ofTables(List.of("*.*")).from(StartAt.earliest());
         cluster.client()
                 .sinks()
                 .create(sink, "archive", Map.of("target", target.toString(), "file_age", "1s", "backfill_every", "0"));

@@ -136,7 +136,9 @@ class DebeziumConsumersClusterIT {
                 Map.of("consumed.odd", Map.of("price", "cost")));
         client.sinks()
                 .create(
-                        GroupSpec.named(name).ofActions(List.of("insert", "update", "delete", "message")),
+                        GroupSpec.named(name)
+                                .ofTables(List.of("*.*"))
+                                .ofActions(List.of("insert", "update", "delete", "message")),
                         "kafka",
                         Map.of(
                                 "brokers",

@@ -57,7 +57,13 @@ final class EverySink implements AutoCloseable {
                     settings.putIfAbsent("max_deliveries", 10);
                 }
                 groups.add("every-" + sink.name());
-                client.sinks().create(GroupSpec.named("every-" + sink.name()).on(stream), sink.type(), settings);
+                client.sinks()
+                        .create(
+                                GroupSpec.named("every-" + sink.name())
+                                        .ofTables(List.of("*.*"))
+                                        .on(stream),
+                                sink.type(),
+                                settings);
             }
         }
     }

@@ -12,6 +12,7 @@ import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -46,7 +47,7 @@ class HandoverClusterIT {
             String url = endpoint.url("/");
             client.webhooks()
                     .create(
-                            group("handover-hook"),
+                            group("handover-hook").ofTables(List.of("*.*")),
                             new Webhooks.Settings(url, null, null, null, null, null, Map.of(), null, null));
             Rows.insert(cluster, ROWS);
             int leader = cluster.leader();

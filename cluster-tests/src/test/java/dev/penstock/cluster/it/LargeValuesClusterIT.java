@@ -266,7 +266,7 @@ class LargeValuesClusterIT {
                 true,
                 "transform",
                 Map.of("exclude", Map.of("*.*", List.of("body"))));
-        client.sinks().create(GroupSpec.named("slim").on(STREAM), "postgres", withoutBodies);
+        client.sinks().create(GroupSpec.named("slim").ofTables(List.of("*.*")).on(STREAM), "postgres", withoutBodies);
 
         client.sources().backfillForGroup(STREAM, "slim", "public.*", null, null);
         until(() -> client.sources().backfills(STREAM).stream()

@@ -100,7 +100,10 @@ class LargestRowsSinksClusterIT {
     private static void createCopy(PenstockClient client, TestPostgres copies, String schema) {
         client.sinks()
                 .create(
-                        GroupSpec.named(schema).on("main").atMostDelivered(1),
+                        GroupSpec.named(schema)
+                                .ofTables(List.of("*.*"))
+                                .on("main")
+                                .atMostDelivered(1),
                         "postgres",
                         Map.of("database", copies.url(), "target_schema", schema, "timeout", "2m"));
     }

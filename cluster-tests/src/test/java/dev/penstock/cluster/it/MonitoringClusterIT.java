@@ -153,11 +153,11 @@ class MonitoringClusterIT {
         String closed = "http://127.0.0.1:" + FreePorts.one();
         client.webhooks()
                 .create(
-                        GroupSpec.named("hook"),
+                        GroupSpec.named("hook").ofTables(List.of("*.*")),
                         new Webhooks.Settings(closed, null, null, null, null, null, Map.of(), null, null));
         client.sinks()
                 .create(
-                        GroupSpec.named("audit"),
+                        GroupSpec.named("audit").ofTables(List.of("*.*")),
                         "postgres",
                         Map.of(
                                 "database",

@@ -42,6 +42,8 @@ abstract class OnArchivingCluster extends OnBackedUpCluster {
                 "add",
                 "archive",
                 "plain",
+                "--table",
+                "*.*",
                 "--target",
                 plain(),
                 "--file-age",

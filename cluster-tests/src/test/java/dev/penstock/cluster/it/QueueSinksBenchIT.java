@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +89,7 @@ class QueueSinksBenchIT {
         Map<String, Object> settings = new HashMap<>(queue.settings());
         settings.putAll(Map.of("start", Map.of("offset", Long.toString(end - events)), "timeout", "5m"));
         long beginNanos = System.nanoTime();
-        client.sinks().create(GroupSpec.named(type).on(ClusterRig.STREAM), type, settings);
+        client.sinks().create(GroupSpec.named(type).ofTables(List.of("*.*")).on(ClusterRig.STREAM), type, settings);
         client.waitFor(type, TIMEOUT);
         long nanos = System.nanoTime() - beginNanos;
         client.sinks().delete(type);

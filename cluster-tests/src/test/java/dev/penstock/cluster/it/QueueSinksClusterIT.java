@@ -103,7 +103,7 @@ class QueueSinksClusterIT {
                         "alter publication " + TestCluster.PUBLICATION + " set table items");
         cluster.addSource();
         PenstockClient client = cluster.client();
-        client.sinks().create(cluster.group("sqs"), "sqs", settings);
+        client.sinks().create(cluster.group("sqs").ofTables(List.of("*.*")), "sqs", settings);
 
         cluster.postgres()
                 .execute(
@@ -141,8 +141,9 @@ class QueueSinksClusterIT {
         source.execute("alter publication " + TestCluster.PUBLICATION + " set table " + String.join(", ", TABLES));
         cluster.addSource();
         PenstockClient client = cluster.client();
-        queues.forEach((type, queue) -> client.sinks().create(cluster.group(type), type, queue.settings()));
-        client.sinks().create(cluster.group("cache"), "redis", redis().cacheSettings());
+        queues.forEach((type, queue) ->
+                client.sinks().create(cluster.group(type).ofTables(List.of("*.*")), type, queue.settings()));
+        client.sinks().create(cluster.group("cache").ofTables(List.of("*.*")), "redis", redis().cacheSettings());
         return client;
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Applies each resource file in the manual and the examples of the newest release. Only its hosts are replaced. */
+/** Applies each resource file in the manual and the examples of the newest release. Only its hosts are replaced, and the steps of the changelog are taken. */
 @Tag("slow")
 @OnSharedCluster(perTest = true)
 class ReleasedResourceFilesIT {
@@ -109,7 +109,9 @@ class ReleasedResourceFilesIT {
             String file = text.replaceAll(
                             "postgresql://\\S+", cluster.postgres().url())
                     .replaceAll("https://\\S+", endpoint.url("/"))
-                    .replaceAll("[\\w.]+:9092", "127.0.0.1:" + FreePorts.one());
+                    .replaceAll("[\\w.]+:9092", "127.0.0.1:" + FreePorts.one())
+                    // The changelog says that a new webhook or sink must name its tables.
+                    .replaceAll("(?m)^  - name: orders-(hook|topic)$", "$0\n    filter: { tables: [public.orders] }");
             assertThat(file).as("the hosts of the file").doesNotContain(".example");
 
             penstock("apply", "-f", written(file));

@@ -101,7 +101,11 @@ final class SinkScenario {
     private void create(SinkDestination.Sink sink) {
         Map<String, Object> settings = new HashMap<>(sink.settings());
         settings.putIfAbsent("timeout", TIMEOUT);
-        client.sinks().create(GroupSpec.named(sink.name()).on(cluster.stream()), sink.type(), settings);
+        client.sinks()
+                .create(
+                        GroupSpec.named(sink.name()).ofTables(List.of("*.*")).on(cluster.stream()),
+                        sink.type(),
+                        settings);
     }
 
     /** Waits until each sink has written past the present end of the log, so that the next fault hits it at work. */

@@ -89,7 +89,7 @@ class SubscriptionClusterIT {
             String url = destination.url("postgres", name);
             client.sinks()
                     .create(
-                            cluster.group(name),
+                            cluster.group(name).ofTables(List.of("*.*")),
                             "postgres",
                             name.equals("skipping")
                                     ? Map.of("database", url, "skip_triggers", true, "batch_size", 20)

@@ -6,6 +6,7 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TablePattern;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -62,7 +63,11 @@ public final class KindSettings {
             case LEASE ->
                 DeliveryLimits.SETTINGS.stream()
                         .anyMatch(limit -> config.settings().has(limit.tag()));
-            case FILTER -> !config.filter().equals(EventFilter.ALL);
+            // An archive has to say that it gets all tables.
+            case FILTER ->
+                !config.filter().equals(EventFilter.ALL)
+                        && !(config.queue().isEmpty()
+                                && config.filter().equals(EventFilter.ALL.withTables(List.of(TablePattern.ALL))));
             case ROWS -> config.mode() == GroupConfig.Mode.ROWS;
             case DELAY -> config.delayMillis() > 0;
             case DEAD_LETTERS ->

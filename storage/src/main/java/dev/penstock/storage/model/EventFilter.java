@@ -17,4 +17,13 @@ public record EventFilter(List<String> tables, List<String> actions, String wher
         tables = List.copyOf(tables);
         actions = List.copyOf(actions);
     }
+
+    /** Returns whether its only entry for tables is the pattern for all of them. */
+    public boolean namesAllTables() {
+        return !tables.isEmpty() && tables.stream().allMatch(TablePattern.ALL::equals);
+    }
+
+    public EventFilter withTables(List<String> others) {
+        return new EventFilter(others, actions, where);
+    }
 }

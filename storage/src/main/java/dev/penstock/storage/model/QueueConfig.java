@@ -1,5 +1,7 @@
 package dev.penstock.storage.model;
 
+import java.util.List;
+
 /**
  * Settings of a message queue: a group that receives the logical messages of its own name, and gaps. The machine stores
  * them; the leader and the protocols apply them.
@@ -30,6 +32,9 @@ public record QueueConfig(int maxMessageBytes, long retentionMillis, boolean con
 
     /** Prefix of logical messages whose content is an envelope. */
     private static final String ENVELOPE_PREFIX = "penstock:m:";
+
+    /** How the prefixes of messages to queues begin. */
+    public static final List<String> PREFIXES = List.of(RAW_PREFIX, ENVELOPE_PREFIX);
 
     private static final String FIFO_SUFFIX = ".fifo";
 

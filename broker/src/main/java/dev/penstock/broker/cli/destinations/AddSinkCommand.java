@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
         })
 final class AddSinkCommand extends ParentCommand {
 
-    private static final List<String> FILTER_OPTIONS = List.of("--table", "--action", "--where");
+    /** An archive takes --table, with which it says that it gets all tables. */
+    private static final List<String> FILTER_OPTIONS = List.of("--action", "--where");
 
     @Spec
     void addTypes(CommandSpec spec) {
@@ -120,7 +121,8 @@ final class AddSinkCommand extends ParentCommand {
             if (onlyTests) {
                 return SinksCommand.Test.print(session, sinks.test(group, type.name(), given));
             }
-            if (!skipsTest) {
+            // A test of all tables could fail before the leader has asked for their names.
+            if (!skipsTest && !newGroup.lacksTables()) {
                 Sinks.Tested tested = sinks.test(group, type.name(), given);
                 require(tested);
                 SinkTables.warn(session, tested);

@@ -7,8 +7,10 @@ import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.broker.cli.streams.EventOptions;
 import dev.penstock.broker.cli.streams.TailCommand;
+import dev.penstock.broker.features.destinations.SentTables;
 import dev.penstock.broker.http.Json;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.storage.model.EventFilter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
@@ -64,6 +66,11 @@ public final class NewGroupOptions {
     /** Among several streams only the node knows the default, so a relative time needs the option. */
     String stream(Session session) {
         return stream.isEmpty() ? TailCommand.onlyOne(session.client().streams(), "--stream") : stream;
+    }
+
+    /** Returns whether the options leave the tables unnamed, which only a group may do. */
+    public boolean lacksTables() {
+        return SentTables.areUnnamed(new EventFilter(events.tables(), events.actions(), ""));
     }
 
     public GroupSpec of(String name, Session session) {

@@ -7,11 +7,13 @@ import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.features.sources.AddedTableRecipients;
 import dev.penstock.broker.http.Json;
 import dev.penstock.client.DatabaseReport;
 import dev.penstock.client.DatabaseTables;
 import dev.penstock.client.Databases;
 import dev.penstock.client.Sources;
+import dev.penstock.storage.model.EventFilter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -193,6 +195,15 @@ final class SourceTableCommands {
                         .println(
                                 "penstock backfill start TABLE --group NAME sends a consumer the rows that exist already.");
             }
+            session.client().groups().stream()
+                    .filter(group -> group.stream().equals(source)
+                            && List.of("webhook", "sink").contains(group.delivery()))
+                    .flatMap(group -> AddedTableRecipients.notice(
+                            group.delivery() + " " + group.name(),
+                            new EventFilter(group.tables(), group.actions(), group.where()),
+                            tables)
+                            .stream())
+                    .forEach(notice -> session.err().println(DoctorOutput.shown(notice)));
         }
     }
 

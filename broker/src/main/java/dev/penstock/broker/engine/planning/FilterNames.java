@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.expressions.lineage.StreamNames;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
@@ -11,14 +12,20 @@ import java.util.function.Predicate;
 /**
  * The tables of a filter, and how its names are read.
  *
+ * @param isGiven whether the filter has any entry for tables. The pattern for all is one, although it leaves {@code tables} empty
  * @param followsTables whether a name also selects the partitions of its table, and the table after a rename
  * @param narrows true if the filter only chooses among events that another one has selected, and so need not name a derived table
  * @param today what the names of columns mean in the present tables
  */
-record FilterNames(TableFilter tables, boolean followsTables, boolean narrows, StreamNames today) {
+record FilterNames(TableFilter tables, boolean isGiven, boolean followsTables, boolean narrows, StreamNames today) {
 
-    FilterNames(List<String> tables) {
-        this(new TableFilter(tables), true, false, StreamNames.NONE);
+    FilterNames(EventFilter filter) {
+        this(
+                new TableFilter(filter.namesAllTables() ? List.of() : filter.tables()),
+                !filter.tables().isEmpty(),
+                true,
+                false,
+                StreamNames.NONE);
     }
 
     /** @param to exclusive */
@@ -29,16 +36,16 @@ record FilterNames(TableFilter tables, boolean followsTables, boolean narrows, S
     }
 
     FilterNames following(boolean follows) {
-        return new FilterNames(tables, followsTables && follows, narrows, today);
+        return new FilterNames(tables, isGiven, followsTables && follows, narrows, today);
     }
 
     FilterNames narrowing() {
-        return new FilterNames(tables, followsTables, true, today);
+        return new FilterNames(tables, isGiven, followsTables, true, today);
     }
 
     FilterNames in(StreamNames names, Predicate<TableName> isPublished) {
         return new FilterNames(
-                followsTables ? names.present(tables, isPublished) : tables, followsTables, narrows, names);
+                followsTables ? names.present(tables, isPublished) : tables, isGiven, followsTables, narrows, names);
     }
 
     boolean selectsOnlyTimers(StreamNames names) {

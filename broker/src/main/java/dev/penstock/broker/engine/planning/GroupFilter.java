@@ -119,7 +119,7 @@ public final class GroupFilter {
         return switch (ConsumerKind.ofConfig(group.config())) {
             case ARCHIVE ->
                 new GroupFilter(
-                        new FilterNames(List.of()),
+                        new FilterNames(EventFilter.ALL),
                         EnumSet.allOf(Action.class),
                         true,
                         true,
@@ -131,7 +131,7 @@ public final class GroupFilter {
                         true);
             case QUEUE ->
                 new GroupFilter(
-                        new FilterNames(List.of()),
+                        new FilterNames(EventFilter.ALL),
                         EnumSet.of(Action.MESSAGE),
                         true,
                         false,
@@ -211,7 +211,7 @@ public final class GroupFilter {
     private static GroupFilter compile(
             ReaderFilter ofReader, GroupConfig.Mode mode, int groupId, boolean followsMigrations) {
         EventFilter filter = ofReader.filter();
-        FilterNames names = new FilterNames(filter.tables());
+        FilterNames names = new FilterNames(filter);
         Set<Action> actions = EnumSet.noneOf(Action.class);
         for (String word : filter.actions()) {
             actions.add(actionOf(word));
@@ -384,7 +384,7 @@ public final class GroupFilter {
     }
 
     private boolean wantsPrefix(String prefix) {
-        return namesMessages || (tables().isEmpty() && !QueueConfig.isPrefix(prefix));
+        return namesMessages || (!names.isGiven() && !QueueConfig.isPrefix(prefix));
     }
 
     private static boolean isOwn(GroupState queue, String prefix) {
@@ -430,7 +430,7 @@ public final class GroupFilter {
 
     /** False if the filter selects no event of this shape, whatever its values. */
     public boolean mayMatch(EventShape shape) {
-        boolean ofSubject = shape.table().map(tables()::wants).orElseGet(() -> namesMessages || tables().isEmpty());
+        boolean ofSubject = shape.table().map(tables()::wants).orElseGet(() -> namesMessages || !names.isGiven());
         return ofSubject && wants(shape.action()) && (where == null || where.mayBeTrue(shape));
     }
 

@@ -27,6 +27,7 @@ import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.sinks.types.webhook.EndpointSettings;
 import dev.penstock.sinks.types.webhook.SigningSecret;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
@@ -278,11 +279,19 @@ public final class SinkService {
     private SettingValues checked(StoredSink sink, GroupChange group, SettingValues given) {
         SinkDestinations.Opened opened = destinations.open(sink, given);
         GroupConfig after = group.applyTo(sink.group().config());
+        checkTables(sink, after.filter());
         if (opened.unreadable().isEmpty()) {
             Destination unused = destinations.of(sink, after, opened);
             SinkAdmission.checkSettings(opened.type(), config(sink, after, opened.values()), Optional.of(config(sink)));
         }
         return opened.values();
+    }
+
+    /** Refuses a new filter of a sink that would select all tables, or end its logical messages, without saying so. */
+    public void checkTables(StoredSink sink, EventFilter wanted) {
+        EventFilter present = sink.group().config().filter();
+        SentTables.require(sink.kind(), Optional.of(present), wanted, present::tables);
+        SentMessages.requireChoice(state, sink.group(), wanted);
     }
 
     private CompletableFuture<Long> retryIf(boolean repaired, String name, long logIndex) {

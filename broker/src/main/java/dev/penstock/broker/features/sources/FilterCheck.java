@@ -21,9 +21,11 @@ import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
@@ -326,7 +328,14 @@ public final class FilterCheck {
             Published published) {
         TransformNames names = names(transform, config.filter(), filter, source, published);
         GroupFilter today = today(filter, source, published);
-        List<Warning> all = new ArrayList<>(FilterWarnings.of(config, today, transform, expressions, published));
+        // The pattern for all tables selects the same rows as no tables, and so has the same warnings.
+        GroupConfig plain = config.filter().namesAllTables()
+                ? new GroupChange.Builder()
+                        .filter(config.filter().withTables(List.of()))
+                        .build()
+                        .applyTo(config)
+                : config;
+        List<Warning> all = new ArrayList<>(FilterWarnings.of(plain, today, transform, expressions, published));
         if (SinkTypes.ordersByTextOfKey(config)) {
             all.addAll(SpellingWarnings.of(today, migrations.newestVersions(source)));
         }
@@ -349,6 +358,19 @@ public final class FilterCheck {
     /** Returns the publication as the last {@link #refresh} or a later look has found it. */
     public Published published(String source) {
         return sources.published(source);
+    }
+
+    /** Returns the tables of a source as they were last seen, sorted, and with each partitioned table in the place of its partitions. */
+    public List<String> presentTables(String source) {
+        Published seen = sources.lastSeen(source);
+        TableFilter all = new TableFilter(List.of());
+        return seen.columns().keySet().stream()
+                .map(TableName::parse)
+                .filter(all::wants)
+                .map(table -> seen.facts().identities().wholeOf(table, all).exactText())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     public boolean lacksFullIdentity(String source, String table) {

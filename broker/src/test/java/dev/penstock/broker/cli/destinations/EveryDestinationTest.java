@@ -47,10 +47,10 @@ class EveryDestinationTest {
         client = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
         client.sinks()
                 .create(
-                        GroupSpec.named("copy"),
+                        GroupSpec.named("copy").ofTables(List.of("*.*")),
                         "memory",
                         Map.of("endpoint", "mem://a", "password", MemorySinkType.PASSWORD));
-        assertThat(run("sinks add webhook hook --endpoint https://example.com/t0ken --headers-env HEADERS"))
+        assertThat(run("sinks add webhook hook --table *.* --endpoint https://example.com/t0ken --headers-env HEADERS"))
                 .contains("signing secret: whsec_");
     }
 
@@ -100,7 +100,7 @@ class EveryDestinationTest {
                 .contains("tables")
                 .doesNotContain("dead letter");
         assertThat(run("groups show copy")).containsPattern("kind +sink").contains("dead letters");
-        assertThat(run("sinks add archive --help")).doesNotContain("--where", "--table", "--action");
+        assertThat(run("sinks add archive --help")).contains("--table").doesNotContain("--where", "--action");
         assertThat(run("sinks add kafka --help")).contains("--where", "--table", "--action");
     }
 
@@ -110,16 +110,16 @@ class EveryDestinationTest {
             run(update + "--table a.t --action insert --clear where");
 
             CliRun narrowed = run(update + "--where record.n==7", SAYS_NO);
-            CliRun declined = run(update + "--where true --clear tables", SAYS_NO);
-            CliRun scripted = run(update + "--where true --clear tables", Optional.empty());
+            CliRun declined = run(update + "--where true --table *.*", SAYS_NO);
+            CliRun scripted = run(update + "--where true --table *.*", Optional.empty());
 
             assertThat(narrowed.exitCode()).as(narrowed.err()).isZero();
             assertThat(declined.exitCode()).isOne();
             assertThat(scripted.err())
                     .contains(
                             "filter before:    insert of a.t where record.n==7",
-                            "filter after:     insert of all tables where true",
-                            "get all tables");
+                            "filter after:     insert of *.* where true",
+                            "get *.*");
         }
     }
 
@@ -152,15 +152,15 @@ class EveryDestinationTest {
     void shouldKeepAChangeThatWasMadeWhileItAsked() {
         run("sinks update copy --table a.t");
 
-        CliRun late = run("sinks update copy --clear tables", Optional.of(question -> {
+        CliRun late = run("sinks update copy --table *.*", Optional.of(question -> {
             run("sinks update copy --where false");
             return "y";
         }));
-        CliRun again = run("sinks update copy --clear tables", Optional.of(question -> "y"));
+        CliRun again = run("sinks update copy --table *.*", Optional.of(question -> "y"));
 
         assertThat(late.exitCode()).isOne();
         assertThat(again.exitCode()).isZero();
-        assertThat(client.group("copy").tables()).isEmpty();
+        assertThat(client.group("copy").tables()).containsExactly("*.*");
         assertThat(client.group("copy").where()).isEqualTo("false");
     }
 

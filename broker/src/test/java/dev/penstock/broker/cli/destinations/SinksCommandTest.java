@@ -60,11 +60,11 @@ class SinksCommandTest extends OnFakeApi {
     void shouldSaveNothingIfTheTestFailsUnlessToldSo() {
         api.responses("POST /v1/sinks/test", FAILS).responses("POST /v1/sinks", SINK);
 
-        CliRun run = add();
+        CliRun run = add("--table", "public.orders");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILURE);
         assertThat(run.err()).contains("wrong key", "--no-test");
-        assertThat(add("--no-test").exitCode()).isZero();
+        assertThat(add("--table", "public.orders", "--no-test").exitCode()).isZero();
         assertThat(api.askedWithKey()).containsExactly("POST /v1/sinks/test", "POST /v1/sinks");
     }
 

@@ -107,7 +107,7 @@ class ResourceCommandsTest {
     void shouldOrderWhatIsNewAndKeepWhatHasNoOrder() throws IOException {
         String file = """
                 groups: [{name: g%1$s}]
-                webhooks: [{name: hook, url: 'https://example.com/'%1$s}]
+                webhooks: [{name: hook, filter: {tables: ['*.*']}, url: 'https://example.com/'%1$s}]
                 queues: [{name: jobs}]
                 """;
         cluster.apply(file.formatted(", ordering: none"));
@@ -159,7 +159,7 @@ class ResourceCommandsTest {
                   - name: fine
                     secret: hunter2
                 sinks:
-                  - {name: k, type: kafka, brokers: ['127.0.0.1:1'], user: me}
+                  - {name: k, type: kafka, filter: {tables: ['*.*']}, brokers: ['127.0.0.1:1'], user: me}
                 sources:
                   - {name: crm, url: 'postgresql://me:hunter2@127.0.0.1/crm'}
                 keys:
@@ -223,7 +223,8 @@ class ResourceCommandsTest {
 
     @Test
     void shouldNotEndTheOverlapOfAWebhook() throws IOException {
-        String file = "webhooks: [{name: h, url: 'http://127.0.0.1:1/', secret: {env: HOOK}}]";
+        String file =
+                "webhooks: [{name: h, filter: {tables: ['*.*']}, url: 'http://127.0.0.1:1/', secret: {env: HOOK}}]";
         for (String digit : List.of("1", "2", "1")) {
             cluster.environment.put("HOOK", "whsec_" + digit.repeat(32));
             cluster.apply(file);
@@ -282,7 +283,7 @@ class ResourceCommandsTest {
     void shouldHideAUrlFromAReference() throws IOException {
         Files.writeString(home.resolve("url"), "http://127.0.0.1:1/hunter2\r\n");
 
-        assertThat(cluster.apply("webhooks: [{name: h, url: {file: url}}]"))
+        assertThat(cluster.apply("webhooks: [{name: h, filter: {tables: ['*.*']}, url: {file: url}}]"))
                 .contains("url: (hidden)")
                 .doesNotContain("hunter2");
     }
@@ -291,10 +292,10 @@ class ResourceCommandsTest {
     void shouldNeitherExportNorPlanThePathOrTheQueryOfAUrl() throws IOException {
         String file = """
                 webhooks:
-                  - {name: path, url: 'http://127.0.0.1:1/T0/hunter2'}
-                  - {name: query, url: 'http://127.0.0.1:1?code=hunter2'}
-                  - {name: plain, url: 'http://127.0.0.1:2/'}
-                sinks: [{name: index, type: meilisearch, mirror: true, endpoint: 'http://127.0.0.1:1/hunter2'}]
+                  - {name: path, filter: {tables: ['*.*']}, url: 'http://127.0.0.1:1/T0/hunter2'}
+                  - {name: query, filter: {tables: ['*.*']}, url: 'http://127.0.0.1:1?code=hunter2'}
+                  - {name: plain, filter: {tables: ['*.*']}, url: 'http://127.0.0.1:2/'}
+                sinks: [{name: index, filter: {tables: ['*.*']}, type: meilisearch, mirror: true, endpoint: 'http://127.0.0.1:1/hunter2'}]
                 """;
 
         assertThat(cluster.apply(file)).doesNotContain("hunter2");
@@ -381,14 +382,15 @@ class ResourceCommandsTest {
         Issued issued = CertificateAuthority.create("own", Instant.now()).issue("orders", Instant.now());
         String pem = issued.key() + issued.certificate();
         Path pemFile = Files.writeString(home.resolve("my client.pem"), pem);
-        String file = "webhooks: [{name: h, url: 'https://127.0.0.1:1/', client_certificate: {file: my client.pem}}]";
+        String file =
+                "webhooks: [{name: h, filter: {tables: ['*.*']}, url: 'https://127.0.0.1:1/', client_certificate: {file: my client.pem}}]";
 
         assertThat(cluster.apply(file)).contains("client_certificate: (hidden)");
 
         cluster.assertUnchangedBy(cluster.run("export").out());
         Files.writeString(pemFile, pem.replace("\n", "\r\n"));
         cluster.assertUnchangedBy(file);
-        cluster.apply("webhooks: [{name: h, url: 'https://127.0.0.1:1/'}]");
+        cluster.apply("webhooks: [{name: h, filter: {tables: ['*.*']}, url: 'https://127.0.0.1:1/'}]");
         assertThat(cluster.run("export").out()).doesNotContain("client_certificate");
     }
 
@@ -514,6 +516,7 @@ class ResourceCommandsTest {
                 webhooks:
                   - name: w
                     url: http://127.0.0.1:${PORT:-%d}/
+                    filter: {tables: ['*.*']}
                     path: '"/" + lower("$${PLAIN}")'
                     headers:
                       authorization: Bearer ${TOKEN}

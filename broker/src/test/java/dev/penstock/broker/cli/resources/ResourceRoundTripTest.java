@@ -92,11 +92,11 @@ class ResourceRoundTripTest {
             groups | name: '%s', accept: [missed_events, unknown_names] | mode: rows | ordering: key, key_columns: {'t_*.a': [b, a]} | start: earliest | dead_letter_group: dead
             groups | name: '%s', accept: [unknown_names] | filter: {tables: [public.*, audit.log], actions: [update, insert]} | filter: {where: "record.a == '#'"}
             queues | name: '%s' | ordering: key, content_based_deduplication: true | attributes: {KmsDataKeyReusePeriodSeconds: 60} | attributes: {SqsManagedSseEnabled: true}
-            webhooks | name: '%s', url: 'http://127.0.0.1:1/a' | secret: {env: SIGNING} | headers: {X-A: 1, x_a: {env: SECRET}} | proxy: none
-            webhooks | name: '%s', url: 'http://127.0.0.1:1/b' | path: "'/' + id" | envelope: data | event_headers: {X-Id: id} | transform: {format: row} | filter: {actions: [read]}
-            sinks | name: '%s', type: kafka, brokers: ['127.0.0.1:1'], create_topics: true | sasl: plain, user: me, password: {env: SECRET} | topic: "'t'"
-            sinks | name: '%s', type: postgres, database: 'postgres://me@127.0.0.1/copy', accept: [missing_old_values] | password: {env: SECRET} | transform: {mask: {audit.log: [line]}} | mirror: false
-            sinks | name: '%s', type: typesense, accept: [unordered_destination], endpoint: 'http://127.0.0.1:1', api_key: {env: SECRET} | index: items, id: metadata.schema + metadata.table + record.id | remove_unmatched: false, verify_every: 1h | filter: {tables: [audit.log]}
+            webhooks | name: '%s', url: 'http://127.0.0.1:1/a', filter: {tables: ['*.*']} | secret: {env: SIGNING} | headers: {X-A: 1, x_a: {env: SECRET}} | proxy: none
+            webhooks | name: '%s', url: 'http://127.0.0.1:1/b', filter: {tables: ['*.*']} | path: "'/' + id" | envelope: data | event_headers: {X-Id: id} | transform: {format: row} | filter: {tables: [audit.log], actions: [read]}
+            sinks | name: '%s', type: kafka, brokers: ['127.0.0.1:1'], create_topics: true, filter: {tables: ['*.*']} | sasl: plain, user: me, password: {env: SECRET} | topic: "'t'"
+            sinks | name: '%s', type: postgres, database: 'postgres://me@127.0.0.1/copy', accept: [missing_old_values], filter: {tables: ['*.*']} | password: {env: SECRET} | transform: {mask: {audit.log: [line]}} | mirror: false
+            sinks | name: '%s', type: typesense, accept: [unordered_destination], endpoint: 'http://127.0.0.1:1', api_key: {env: SECRET}, filter: {tables: ['*.*']} | index: items, id: metadata.schema + metadata.table + record.id | remove_unmatched: false, verify_every: 1h | filter: {tables: [audit.log]}
             keys | id: app, scopes: [send, 'read:*'], secret: {env: SECRET} | scopes: ['consume:a*', monitor]
             """;
 

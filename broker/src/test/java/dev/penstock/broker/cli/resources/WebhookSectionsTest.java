@@ -10,13 +10,15 @@ class WebhookSectionsTest {
     @Test
     void shouldKeepAWebhookWhoseEntryMovesBetweenTheSections(@TempDir Path home) throws IOException {
         try (ResourceNode node = new ResourceNode(home)) {
-            node.apply("sinks: [{name: hook, type: webhook, url: 'https://example.com/', headers: {a: one, b: two}}]");
+            node.apply(
+                    "sinks: [{name: hook, filter: {tables: ['*.*']}, type: webhook, url: 'https://example.com/', headers: {a: one, b: two}}]");
             node.assertUnchangedBy(
-                    "{sinks: [], webhooks: [{name: hook, url: 'https://example.com/', headers: {a: one, b: two}}]}");
+                    "{sinks: [], webhooks: [{name: hook, filter: {tables: ['*.*']}, url: 'https://example.com/', headers: {a: one, b: two}}]}");
 
-            node.apply("webhooks: [{name: hook, url: 'https://example.com/', headers: {b: two}}]");
+            node.apply(
+                    "webhooks: [{name: hook, filter: {tables: ['*.*']}, url: 'https://example.com/', headers: {b: two}}]");
             node.assertUnchangedBy(
-                    "sinks: [{name: hook, type: webhook, url: 'https://example.com/', headers: {b: two}}]");
+                    "sinks: [{name: hook, filter: {tables: ['*.*']}, type: webhook, url: 'https://example.com/', headers: {b: two}}]");
         }
     }
 }

@@ -253,7 +253,13 @@ class FirstSourceIT {
     @Test
     void shouldReachAWebhookOnThisMachine() throws Exception {
         try (TestEndpoint endpoint = new TestEndpoint()) {
-            assertThat(said("webhooks", "add", "hook", endpoint.url("/hook").replace("127.0.0.1", "localhost")))
+            assertThat(said(
+                            "webhooks",
+                            "add",
+                            "hook",
+                            endpoint.url("/hook").replace("127.0.0.1", "localhost"),
+                            "--table",
+                            "*.*"))
                     .contains("exit 0");
             assertThat(said("webhooks", "test", "hook")).contains("exit 0");
             assertThat(said("webhooks", "pause", "hook")).contains("exit 0");

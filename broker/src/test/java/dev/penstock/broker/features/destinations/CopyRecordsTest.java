@@ -20,7 +20,7 @@ class CopyRecordsTest {
         try (TestNode node = TestNode.start("n1", groups);
                 RawClient client = node.connect()) {
             client.call("POST", "/v1/sinks", TestNode.ADMIN, """
-                    {"name":"s","type":"kafka","brokers":["127.0.0.1:1"]}""");
+                    {"name":"s","type":"kafka","filter":{"tables":["*.*"]},"brokers":["127.0.0.1:1"]}""");
             SinkService service = new ServedSinks(groups.service, groups.log, Optional.empty(), SinkTypes.ALL).service;
 
             new ClusterTables(service, groups.state("s"), 1, Set.of()).reportStale("orders was truncated");

@@ -181,7 +181,7 @@ class QuotedRowsIT {
     }
 
     private void addSink(String name, String type, String settings) throws Exception {
-        post("/v1/sinks", "{'name':'" + name + "','type':'" + type + "'," + settings + "}");
+        post("/v1/sinks", "{'name':'" + name + "','type':'" + type + "','filter':{'tables':['*.*']}," + settings + "}");
         sinks.add(name);
     }
 

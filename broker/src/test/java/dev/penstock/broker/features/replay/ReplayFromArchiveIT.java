@@ -100,7 +100,8 @@ class ReplayFromArchiveIT {
     private void addArchive(String name, Map<String, Object> further) {
         Map<String, Object> settings = new HashMap<>(further);
         settings.putAll(Map.of("target", directory.resolve(name).toString(), "file_age", "1s"));
-        client.sinks().create(GroupSpec.named(name).from(StartAt.earliest()), "archive", settings);
+        client.sinks()
+                .create(GroupSpec.named(name).ofTables(List.of("*.*")).from(StartAt.earliest()), "archive", settings);
     }
 
     /** Returns a time between the inserts and the update. */

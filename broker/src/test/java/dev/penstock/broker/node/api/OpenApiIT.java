@@ -62,12 +62,13 @@ class OpenApiIT {
             "{\"name\":\"crm\",\"url\":\"" + SOURCE_URL + "\",\"password\":\"" + TestCluster.PASSWORD + "\"}";
 
     private static final String HOOK_URL = "https://example.com/hook";
-    private static final String HOOK =
-            "{\"name\":\"orders-hook\",\"url\":\"" + HOOK_URL + "\",\"headers\":{\"authorization\":\"Bearer token\"}}";
+    private static final String HOOK = "{\"name\":\"orders-hook\",\"filter\":{\"tables\":[\"*.*\"]},\"url\":\""
+            + HOOK_URL + "\",\"headers\":{\"authorization\":\"Bearer token\"}}";
 
     private static final String BROKER = "kafka.example.com:9092";
-    private static final String SINK = "{\"name\":\"orders-topic\",\"type\":\"kafka\",\"brokers\":[\"" + BROKER
-            + "\"],\"sasl\":\"plain\",\"user\":\"app\",\"password\":\"secret\"}";
+    private static final String SINK =
+            "{\"name\":\"orders-topic\",\"filter\":{\"tables\":[\"*.*\"]},\"type\":\"kafka\",\"brokers\":[\"" + BROKER
+                    + "\"],\"sasl\":\"plain\",\"user\":\"app\",\"password\":\"secret\"}";
 
     private static final String GROUP = "{\"name\":\"orders-worker\",\"stream\":\"main\",\"start\":\"earliest\","
             + "\"max_deliveries\":1,\"filter\":{\"tables\":[\"public.orders\"]}}";
@@ -232,7 +233,8 @@ class OpenApiIT {
                             "POST",
                             "/v1/sinks",
                             ADMIN,
-                            "{\"name\":\"lake\",\"type\":\"archive\",\"file_age\":\"1s\",\"target\":" + target + "}"));
+                            "{\"name\":\"lake\",\"filter\":{\"tables\":[\"*.*\"]},\"type\":\"archive\",\"file_age\":\"1s\",\"target\":"
+                                    + target + "}"));
             await().until(
                             () -> cluster.get(node, "/v1/groups/lake"),
                             group -> !group.contains("\"floor\":\"0000000000000000\""));
@@ -248,7 +250,7 @@ class OpenApiIT {
                             "POST",
                             "/v1/sinks",
                             ADMIN,
-                            "{\"name\":\"orders-index\",\"type\":\"meilisearch\",\"accept\":[\"unordered_destination\"],\"endpoint\":\""
+                            "{\"name\":\"orders-index\",\"filter\":{\"tables\":[\"*.*\"]},\"type\":\"meilisearch\",\"accept\":[\"unordered_destination\"],\"endpoint\":\""
                                     + endpoint.url("/hook") + "\"}"));
         }
         if (path.contains("/backfills")) {

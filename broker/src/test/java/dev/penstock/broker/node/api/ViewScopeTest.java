@@ -154,7 +154,9 @@ class ViewScopeTest {
 
     @Test
     void shouldWithholdTheBodyOfAWebhook() throws IOException {
-        post("/v1/webhooks", "{'name':'hook','url':'https://example.com/','transform':{'body':'[777001]'}}");
+        post(
+                "/v1/webhooks",
+                "{'name':'hook','filter':{'tables':['*.*']},'url':'https://example.com/','transform':{'body':'[777001]'}}");
 
         assertThat(get(TestNode.ADMIN, "/v1/webhooks/hook").toString()).contains("777001");
         assertThat(get(VIEWER, "/v1/webhooks").toString()).contains("hook").doesNotContain("777001");
@@ -176,7 +178,9 @@ class ViewScopeTest {
 
     @Test
     void shouldWithholdThePathOfAnEndpointAndWhatItAnswered() throws IOException {
-        post("/v1/webhooks", "{'name':'hook','url':'https://example.com:8443/T0KEN?key=T0KEN'}");
+        post(
+                "/v1/webhooks",
+                "{'name':'hook','filter':{'tables':['*.*']},'url':'https://example.com:8443/T0KEN?key=T0KEN'}");
         node.webhooks.events.insert(Events.ORDERS, 1);
         await().until(() ->
                 get(TestNode.ADMIN, "/v1/webhooks/hook/attempts").toString().contains("answer"));

@@ -23,7 +23,8 @@ class UnfitNodesIT {
             int fit = cluster.leader();
             int forgotten = (fit + 1) % 3;
             int keyless = (fit + 2) % 3;
-            String webhook = "{\"name\":\"hook\",\"url\":\"" + endpoint.url("/hook") + "\"}";
+            String webhook =
+                    "{\"name\":\"hook\",\"filter\":{\"tables\":[\"*.*\"]},\"url\":\"" + endpoint.url("/hook") + "\"}";
             assertThat(cluster.send(fit, "POST", "/v1/webhooks", webhook).statusCode())
                     .isEqualTo(201);
             Path password = Files.writeString(cluster.configuration(forgotten).resolveSibling("old.password"), "old");

@@ -188,7 +188,7 @@ class ReplayedMessagesIT {
     @Test
     void shouldSendAWebhookNoBatchWithBothLiveAndReplayedEvents() throws Exception {
         try (TestEndpoint endpoint = new TestEndpoint()) {
-            run("webhooks add hook " + endpoint.url("/hook") + " --batch-size 10");
+            run("webhooks add hook " + endpoint.url("/hook") + " --table *.* --batch-size 10");
             run("webhooks pause hook");
             run("groups seek hook --at 2");
             run("replay hook --no-wait --changed-rows range_only --at 0 --until 2");

@@ -15,6 +15,7 @@ import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.features.deadletters.api.Redriven;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.Recovery;
+import dev.penstock.broker.features.destinations.SentTables;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.broker.features.destinations.api.Described.Made;
@@ -212,6 +213,7 @@ public record SinkApi(
     CompletableFuture<Response> create(Prefix<?> at, ObjectNode body) {
         SinkRequests.Creation request = requests().creation(withReleasedDefault(body), Optional.empty());
         SinkService.Wanted sink = request.sink();
+        requireTables(sink);
         GroupMembers.checkDeadLetterGroup(groups, sink.name(), sink.group().deadLetterGroup());
         GroupBackfill.Wanted wanted = request.group().wantedBackfill();
         if (wanted == GroupBackfill.Wanted.NONE) {
@@ -229,6 +231,17 @@ public record SinkApi(
         GroupBackfill backfill = new GroupBackfill(backfills, sink.name(), sink.stream(), tables, wanted);
         return service.create(sink, request.group().start())
                 .thenCompose(created -> withBackfill(at, created, backfill));
+    }
+
+    /** A repeated request must still find the sink that an earlier release has created without tables. */
+    void requireTables(SinkService.Wanted sink) {
+        if (groups.state(sink.name()).isEmpty()) {
+            SentTables.require(
+                    sink.type().kind(),
+                    Optional.empty(),
+                    sink.group().filter(),
+                    () -> backfills.filterCheck().presentTables(sink.stream()));
+        }
     }
 
     private CompletableFuture<?> fill(GroupState sink) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.ports.Looks;
+import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
@@ -16,17 +17,22 @@ import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceDefinition;
 import dev.penstock.broker.engine.resources.ResourceStore;
+import dev.penstock.broker.features.destinations.SentMessages;
+import dev.penstock.broker.features.destinations.SentTables;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.groups.api.ConsumerDefinition;
 import dev.penstock.broker.features.groups.api.ConsumerResources;
 import dev.penstock.broker.features.sources.FilterCheck;
+import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredSink;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TablePattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The sections {@code sinks} and {@code webhooks} of a resource file. An entry of the second is a sink that needs no {@code type}. */
 public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultStream, ConsumerResources consumers)
@@ -103,6 +110,10 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
 
     @Override
     public Resource exported(Resource stored) {
+        return withTables(withRisks(stored));
+    }
+
+    private Resource withRisks(Resource stored) {
         Resource exported = consumers.exported(stored, SinkTypes::expressions);
         Set<Risk> risks = new HashSet<>(sinks.risksOfSettings(stored.name()));
         if (risks.isEmpty()) {
@@ -118,9 +129,29 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         return exported.with(exported.members().deepCopy().set(accept, AcceptedRisks.write(risks)));
     }
 
+    /** A new cluster would refuse one that an earlier release has created without tables. */
+    private Resource withTables(Resource exported) {
+        EventFilter filter = filterOf(exported);
+        return sinks.find(exported.name())
+                .filter(_ -> SentTables.areUnnamed(filter))
+                .map(sink -> SentMessages.withSameMessages(
+                        consumers.state(), sink.group(), filter.withTables(List.of(TablePattern.ALL))))
+                .map(named ->
+                        exported.with(exported.members().deepCopy().set("filter", ConsumerDefinition.filter(named))))
+                .orElse(exported);
+    }
+
+    private static EventFilter filterOf(Resource sink) {
+        return new FilterMembers().read(sink.members().path("filter"), "filter");
+    }
+
     @Override
     public Resource comparedWith(Resource wanted, Resource present) {
-        return consumers.comparedWith(wanted, present, exported(present));
+        // The export of an earlier release has no tables.
+        return consumers.comparedWith(
+                wanted,
+                present,
+                wanted.members().path("filter").has("tables") ? exported(present) : withRisks(present));
     }
 
     @Override
@@ -129,11 +160,32 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         GroupConfig config = consumers.config(resource);
         consumers.check(change, config, checks);
         SinkService.Wanted sink = wanted(resource);
+        try {
+            checkTables(change, sink, checks);
+        } catch (Refused unnamed) {
+            // The risks of all tables would only distract from this.
+            checks.refuse("", unnamed);
+            return;
+        }
         sinks.check(sink);
         if (kind == Kind.WEBHOOK && !change.creates() && change.patch().hasNonNull("secret")) {
             checks.attempt("secret", () -> sinks.checkSecret(resource.name(), resource.text("secret")));
         }
         consumers.checkRisks(change, sinks.withDefaultsOfType(sink), checks);
+    }
+
+    private void checkTables(Change change, SinkService.Wanted sink, Checks checks) {
+        Supplier<List<String>> ofSource = () -> checks.find(Kind.SOURCE, sink.stream())
+                .filter(source -> checks.isChanged(Kind.SOURCE, source.name()))
+                .map(source -> source.texts("tables"))
+                .filter(tables -> !tables.isEmpty())
+                .orElseGet(() -> consumers.backfills().filterCheck().presentTables(sink.stream()));
+        if (change.creates()) {
+            SentTables.require(
+                    sink.type().kind(), Optional.empty(), sink.group().filter(), ofSource);
+        } else if (change.sets("filter")) {
+            sinks.checkTables(sinks.named(sink.name()), sink.group().filter());
+        }
     }
 
     @Override

@@ -193,6 +193,7 @@ public final class SinkRoutes {
         }
         SinkService.Wanted sink =
                 api.requests().creation(body, Optional.empty()).sink();
+        api.requireTables(sink);
         return service.admit(
                         sink,
                         api.backfills().filterCheck().published(sink.stream()),

@@ -63,7 +63,7 @@ public record ConsumerDefinition(List<Setting<?>> members, Kind kind) implements
         return tables;
     }
 
-    static ObjectNode filter(EventFilter filter) {
+    public static ObjectNode filter(EventFilter filter) {
         ObjectNode json = Member.object();
         if (!filter.tables().isEmpty()) {
             json.set("tables", Member.array(new TreeSet<>(filter.tables())));

@@ -34,7 +34,9 @@ public record NewConsumer(
 
         @JsonUnwrapped KeyColumnsMember keyColumns,
 
-        @Doc("The events that it gets.") @As(FilterMembers.class)
+        @Doc(
+                "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive.")
+        @As(FilterMembers.class)
         Optional<EventFilter> filter,
 
         @Doc("Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them.")

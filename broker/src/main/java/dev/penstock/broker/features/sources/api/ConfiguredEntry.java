@@ -90,7 +90,7 @@ record ConfiguredEntry(SourceService sources, FilterCheck publications) {
         }
     }
 
-    private static List<String> missing(Change change) {
+    static List<String> missing(Change change) {
         List<String> present = change.before().orElseThrow().texts(ADDED);
         return change.resource().texts(ADDED).stream()
                 .filter(table -> !present.contains(table))

@@ -19,6 +19,7 @@ import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceDefinition;
 import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.engine.resources.StoredValues;
+import dev.penstock.broker.features.sources.AddedTableRecipients;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.NewSource;
 import dev.penstock.broker.features.sources.SourceService;
@@ -26,12 +27,16 @@ import dev.penstock.broker.features.sources.SourceSetups;
 import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.replicator.postgres.publication.ColumnList;
+import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -273,6 +278,39 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
 
     @Override
     public List<String> effects(Change change) {
+        return Stream.concat(ownEffects(change).stream(), recipients(change).stream())
+                .toList();
+    }
+
+    /** The source is written first, so a webhook or a sink counts as it is stored, even if the plan changes it too. */
+    private List<String> recipients(Change change) {
+        if (change.action() == Change.Action.DELETE) {
+            return List.of();
+        }
+        Resource source = change.resource();
+        List<String> added = new ArrayList<>(newTables(change));
+        if (change.sets("tables")
+                && source.named().contains("url")
+                && source.texts("tables").isEmpty()) {
+            added.add(TablePattern.ALL);
+        }
+        if (!change.creates()) {
+            added.addAll(ConfiguredEntry.missing(change));
+        }
+        try (MachineView view = state.openView()) {
+            return StoredSink.all(view).stream()
+                    .filter(sink -> sink.stream().equals(source.name()))
+                    .sorted(Comparator.comparing(StoredSink::name))
+                    .flatMap(sink -> AddedTableRecipients.notice(
+                            sink.kind().delivery().word() + " " + sink.name(),
+                            sink.group().config().filter(),
+                            added)
+                            .stream())
+                    .toList();
+        }
+    }
+
+    private static List<String> ownEffects(Change change) {
         String slot = change.resource().text("slot");
         return switch (change.action()) {
             case CREATE, REPLACE ->

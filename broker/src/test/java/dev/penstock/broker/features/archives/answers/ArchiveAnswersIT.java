@@ -49,7 +49,10 @@ class ArchiveAnswersIT {
         try {
             client.createGroup(GroupSpec.named("others").on(SOURCE).ofTables(List.of("public.large")));
             client.sinks()
-                    .create(GroupSpec.named("lake").on(SOURCE), "archive", Map.of("target", lake(), "file_age", "1s"));
+                    .create(
+                            GroupSpec.named("lake").on(SOURCE).ofTables(List.of("*.*")),
+                            "archive",
+                            Map.of("target", lake(), "file_age", "1s"));
 
             assertOneBackfillThroughACrash();
             assertAlertsNameTheCure();

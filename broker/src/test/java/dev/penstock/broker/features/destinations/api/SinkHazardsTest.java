@@ -47,7 +47,10 @@ class SinkHazardsTest {
     }
 
     private static void assertCreation(String members, String risk) throws IOException {
-        RawClient.RawResponse response = call("POST", "/v1/sinks", "{'name':'s'," + members + "}");
+        RawClient.RawResponse response = call(
+                "POST",
+                "/v1/sinks",
+                "{'name':'s'," + members + (members.contains("'filter'") ? "" : ",'filter':{'tables':['*.*']}") + "}");
 
         assertThat(response.status()).as(response.text()).isEqualTo(risk.isEmpty() ? 201 : 400);
         assertThat(response.text()).contains(risk);
@@ -55,16 +58,16 @@ class SinkHazardsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            'index':'all'                                     | ""                         | --accept shared_target
+            'index':'all'                                     | '*.*'                      | --accept shared_target
             'index':'all'                                     | 'public.a','public.b'      | use metadata.table
             'index':'all','id':'record.id'                    | 'public.*'                 | use metadata.table
             'index':'all'                                     | 'tenant_*.a'               | use metadata.schema
             'index':'metadata.table'                          | 'public.a','shop.a'        | use metadata.schema
             'index':'all'                                     | 'public.a'                 | ""
             'index':'all','id':'metadata.table + record.id'   | 'public.a','shop.b'        | ""
-            'index':'all','id':'string(id)'                   | ""                         | ""
+            'index':'all','id':'string(id)'                   | '*.*'                      | ""
             'index':'metadata.schema'                         | 'tenant_*.a'               | ""
-            'index':'all','accept':['shared_target']          | ""                         | ""
+            'index':'all','accept':['shared_target']          | '*.*'                      | ""
             """)
     void shouldRefuseTablesThatShareTheirIds(String settings, String tables, String risk) throws IOException {
         assertCreation(SEARCH + "," + settings + ",'filter':{'tables':[" + tables + "]}", risk);
@@ -82,11 +85,11 @@ class SinkHazardsTest {
             'type':'typesense','endpoint':'http://127.0.0.1:1','api_key':'k'                                     | unordered_destination
             'type':'meilisearch','endpoint':'http://127.0.0.1:1','mirror':true,'background_rate':0               | unordered_destination
             'type':'meilisearch','endpoint':'http://127.0.0.1:1','mirror':true                                   | ""
-            'type':'meilisearch','endpoint':'http://127.0.0.1:1','filter':{'actions':['insert','read']}          | ""
+            'type':'meilisearch','endpoint':'http://127.0.0.1:1','filter':{'tables':['*.*'],'actions':['insert','read']} | ""
             'type':'meilisearch','endpoint':'http://127.0.0.1:1','accept':['unordered_destination']              | ""
             'type':'sqs','queue_url':'http://127.0.0.1:1/1/q.fifo'                                               | ""
             'type':'sqs','queue_url':'http://127.0.0.1:1/1/q','ordering':'none'                                  | ""
-            'type':'sqs','queue_url':'http://127.0.0.1:1/1/q','filter':{'actions':['insert']}                    | ""
+            'type':'sqs','queue_url':'http://127.0.0.1:1/1/q','filter':{'tables':['*.*'],'actions':['insert']}   | ""
             """)
     void shouldJudgeEachTypeByItsOwnSettings(String members, String risk) throws IOException {
         assertCreation(members, risk);

@@ -54,7 +54,7 @@ class SinkRoutesTest {
     }
 
     private static SinkInfo create(String name) {
-        return sinks.create(GroupSpec.named(name), "memory", SETTINGS);
+        return sinks.create(GroupSpec.named(name).ofTables(List.of("*.*")), "memory", SETTINGS);
     }
 
     private static RawClient.RawResponse call(String method, String path, String key, String body) throws IOException {
@@ -87,7 +87,8 @@ class SinkRoutesTest {
 
     @Test
     void shouldReturnTheSameSinkAgainAndRefuseAnotherOfItsName() throws IOException {
-        String body = "{'name':'copy','type':'memory','endpoint':'mem://a','password':'one'}";
+        String body =
+                "{'name':'copy','type':'memory','endpoint':'mem://a','password':'one','filter':{'tables':['*.*']}}";
         client.createGroup(GroupSpec.named("pull"));
 
         assertThat(call("POST", "/v1/sinks", TestNode.ADMIN, body).status()).isEqualTo(201);
@@ -101,7 +102,7 @@ class SinkRoutesTest {
 
     @Test
     void shouldFindASinkWithTheDefaultOfTheLastReleaseAgain() {
-        sinks.create(GroupSpec.named("copy").atMostDelivered(10), "memory", SETTINGS);
+        sinks.create(GroupSpec.named("copy").ofTables(List.of("*.*")).atMostDelivered(10), "memory", SETTINGS);
 
         create("copy");
 
@@ -122,7 +123,8 @@ class SinkRoutesTest {
                     """)
     void shouldRefuseBadSettingsAndSaveNothing(String members, String detail) throws IOException {
         for (String path : List.of("/v1/sinks", "/v1/sinks/test")) {
-            RawClient.RawResponse response = call("POST", path, TestNode.ADMIN, "{'name':'copy'," + members + "}");
+            RawClient.RawResponse response =
+                    call("POST", path, TestNode.ADMIN, "{'name':'copy','filter':{'tables':['*.*']}," + members + "}");
 
             assertThat(response.status()).isEqualTo(400);
             assertThat(response.text()).contains(detail).doesNotContain("hunter2");

@@ -33,8 +33,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WebhooksApiTest {
 
+    private static final String ALL_TABLES = "\"filter\":{\"tables\":[\"*.*\"]}";
     private static final String HOOK =
-            "{\"name\":\"hook\",\"url\":\"https://example.com/hook\",\"headers\":{\"Authorization\":\"Bearer s3cret\"}}";
+            "{\"name\":\"hook\",\"url\":\"https://example.com/hook\",\"headers\":{\"Authorization\":\"Bearer s3cret\"},"
+                    + ALL_TABLES + "}";
 
     private TestNode node;
     private RawClient client;
@@ -137,7 +139,7 @@ class WebhooksApiTest {
         // given
         Issued issued = CertificateAuthority.create("own", Instant.now()).issue("orders", Instant.now());
         String both = issued.key() + issued.certificate();
-        call(201, "POST", "", "{\"name\":\"other\",\"url\":\"https://example.com/other\"}");
+        call(201, "POST", "", "{\"name\":\"other\",\"url\":\"https://example.com/other\"," + ALL_TABLES + "}");
         call(201, "POST", "", HOOK);
         call(200, "PATCH", "/hook", "{\"proxy\":\"http://me:s3cret@proxy:3128\",\"timeout\":\"20m\"}");
         call(200, "PATCH", "/hook", certificate(both, both));
@@ -199,7 +201,7 @@ class WebhooksApiTest {
     @Test
     void shouldShowInAnAttemptWhyABatchWasNotAcknowledged() throws IOException {
         node.webhooks.headers = Map.of("content-encoding", "br");
-        call(201, "POST", "", "{\"name\":\"hook\",\"url\":\"http://a/\",\"batch_size\":10}");
+        call(201, "POST", "", "{\"name\":\"hook\",\"url\":\"http://a/\",\"batch_size\":10," + ALL_TABLES + "}");
 
         node.webhooks.events.insert(Events.ORDERS, 1);
 
@@ -215,7 +217,7 @@ class WebhooksApiTest {
     @Test
     void shouldRefuseABackfillWhoseRowsTheFilterLeavesOut() throws IOException {
         String body =
-                "{\"name\":\"hook\",\"url\":\"http://a/\",\"backfill\":true,\"filter\":{\"actions\":[\"insert\"]}}";
+                "{\"name\":\"hook\",\"url\":\"http://a/\",\"backfill\":true,\"filter\":{\"tables\":[\"*.*\"],\"actions\":[\"insert\"]}}";
 
         assertThat(call(400, "POST", "", body).path("detail").asText()).contains("\"read\" in 'filter.actions'");
         assertThat(call(200, "GET", "", "").path("webhooks")).isEmpty();
@@ -223,7 +225,7 @@ class WebhooksApiTest {
 
     @Test
     void shouldFindTheAttemptsOfAnEvent() throws IOException {
-        call(201, "POST", "", "{\"name\":\"hook\",\"url\":\"http://a/\"}");
+        call(201, "POST", "", "{\"name\":\"hook\",\"url\":\"http://a/\"," + ALL_TABLES + "}");
         node.webhooks.events.insert(Events.ORDERS, 2);
         await().until(() ->
                 call(200, "GET", "/hook/attempts", "").path("attempts").size() == 2);
@@ -256,7 +258,11 @@ class WebhooksApiTest {
 
     @Test
     void shouldTakeAHostWithAnUnderscore() throws IOException {
-        JsonNode made = call(201, "POST", "", "{\"name\":\"hook\",\"url\":\"http://shop_mailer_1:8080/hook?a=b\"}");
+        JsonNode made = call(
+                201,
+                "POST",
+                "",
+                "{\"name\":\"hook\",\"url\":\"http://shop_mailer_1:8080/hook?a=b\"," + ALL_TABLES + "}");
 
         assertThat(made.path("url").asText()).isEqualTo("http://shop_mailer_1:8080/hook?a=b");
     }
@@ -295,7 +301,8 @@ class WebhooksApiTest {
                 400,
                 "POST",
                 "",
-                "{\"name\":\"hook\",\"url\":\"http://a/\",\"max_deliveries\":2,\"dead_letter_group\":\"dead\"}");
+                "{\"name\":\"hook\",\"url\":\"http://a/\",\"max_deliveries\":2,\"dead_letter_group\":\"dead\","
+                        + ALL_TABLES + "}");
 
         assertThat(problem.path("detail").asText()).contains("RedriveAllowPolicy of 'dead'");
     }

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.copies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.sinks.log.Written;
+import dev.penstock.broker.features.destinations.MemorySinkType;
 import dev.penstock.broker.features.destinations.copies.TableState.Phase;
 import dev.penstock.expressions.transforms.Migrations;
 import dev.penstock.sinks.SourceTables;
@@ -11,6 +12,7 @@ import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
@@ -60,6 +62,31 @@ class CausesTest {
                 Stream.of(Mark.values()).map(mark -> mark == changed ? 1L : 0L).toList();
 
         assertThat(phases(Copies.causes(history, true, marks, Map.of()))).containsExactly(Phase.STALE, Phase.STALE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*.*", "*.t,*.u"})
+    void shouldLeaveTheTablesOfAMirrorCurrentWhenItNamesThem(String tables) {
+        CopyRecord before = ofMirror(List.of())
+                .first()
+                .after(new Cause.Compared(1, Cause.Outcome.EQUAL, "", true, 5), new TableState.Moment(2, 1));
+
+        CopyRecord after = ofMirror(List.of(tables.split(",", -1))).advance(before);
+
+        assertThat(after.tables().values()).map(TableState::phase).containsExactly(Phase.CURRENT, Phase.CURRENT);
+        assertThat(after).isEqualTo(before);
+    }
+
+    private Causes ofMirror(List<String> tables) {
+        GroupState sink = GroupState.created(
+                7, "copy", 1, 1, 0, new GroupConfig.Builder().tables(tables).build(), new StartPosition.Earliest(), 0);
+        return new Causes(
+                new CopyPlan(sink, new CopyTraits(true, false, true, false, false), Map.of(), history.stored()),
+                Mark.all(sink, new MemorySinkType(), Optional.empty()),
+                0,
+                new Written(0, 0, 0, Map.of()),
+                Map.of(),
+                Copies.NOW);
     }
 
     @Test

@@ -70,8 +70,9 @@ class RedisRecoveryIT {
         try (QueueProcess server = QueueProcess.redis(directory, FreePorts.one(), "appendonly no");
                 Jedis redis = new Jedis("127.0.0.1", server.port(), 60_000)) {
             redis.configSet(Map.of("maxmemory", "100mb", "maxmemory-policy", "allkeys-lru"));
-            String sink = "{\"name\":\"evicted\",\"type\":\"redis\",\"endpoint\":\"redis://127.0.0.1:%d\"}"
-                    .formatted(server.port());
+            String sink =
+                    "{\"name\":\"evicted\",\"filter\":{\"tables\":[\"*.*\"]},\"type\":\"redis\",\"endpoint\":\"redis://127.0.0.1:%d\"}"
+                            .formatted(server.port());
 
             assertThat(cluster.send(cluster.leader(), "POST", "/v1/sinks", sink).body())
                     .contains("INVALID_REQUEST", "noeviction", "allow_loss");

@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tries every ability of every kind of consumer. The node runs no sinks, so nothing is sent to their destinations. */
 class ConsumerKindsApiTest {
 
+    private static final String ALL_TABLES = "'filter':{'tables':['*.*']}";
+
     private static final Path PAGE = Path.of("..", "docs", "reference", "http-api.md");
 
     @TempDir
@@ -124,7 +126,7 @@ class ConsumerKindsApiTest {
                 .allSatisfy(response -> assertThat(response.text())
                         .contains(
                                 "INVALID_REQUEST",
-                                "'lake' is an archive, which cannot have a filter; leave out 'filter', or use a group of changes,"
+                                "'lake' is an archive, which cannot have a filter; give an archive only the tables '*.*' and a queue no 'filter', or use a group of changes,"
                                         + " a stream of Prisma Pulse, a webhook or a sink"));
     }
 
@@ -140,9 +142,17 @@ class ConsumerKindsApiTest {
             case QUEUE -> client.sqs("CreateQueue", TestNode.ADMIN, json("{'QueueName':'" + name + "'}"));
             case PULSE ->
                 call("POST", "/v1/groups", named + ",'delivery':'pulse','filter':{'tables':['public.items']}}");
-            case WEBHOOK -> call("POST", "/v1/sinks", named + ",'type':'webhook','url':'https://hooks.invalid/'}");
-            case SINK -> call("POST", "/v1/sinks", named + ",'type':'kafka','brokers':['kafka.invalid:9092']}");
-            case ARCHIVE -> call("POST", "/v1/sinks", named + "," + archive(name) + "}");
+            case WEBHOOK ->
+                call(
+                        "POST",
+                        "/v1/sinks",
+                        named + ",'type':'webhook','url':'https://hooks.invalid/'," + ALL_TABLES + "}");
+            case SINK ->
+                call(
+                        "POST",
+                        "/v1/sinks",
+                        named + ",'type':'kafka','brokers':['kafka.invalid:9092']," + ALL_TABLES + "}");
+            case ARCHIVE -> call("POST", "/v1/sinks", named + "," + archive(name) + "," + ALL_TABLES + "}");
         };
     }
 

@@ -86,7 +86,10 @@ class FormatsApiTest extends OnTestNode {
 
     @Test
     void shouldKeepAHeaderThatAChangeWritesInAnotherCase() throws IOException {
-        ok(call("POST", "/v1/webhooks", "{'name':'hook','url':'https://example.com/','event_headers':{'a':'id'}}"));
+        ok(call(
+                "POST",
+                "/v1/webhooks",
+                "{'name':'hook','url':'https://example.com/','filter':{'tables':['*.*']},'event_headers':{'a':'id'}}"));
 
         JsonNode changed = ok(call("PATCH", "/v1/webhooks/hook", "{'event_headers':{'A':'offset','a':null}}"));
 
@@ -95,7 +98,7 @@ class FormatsApiTest extends OnTestNode {
 
     @Test
     void shouldStoreChangeAndRemoveTheRoutesOfAWebhook() throws IOException {
-        String hook = "{'name':'hook','url':'https://example.com/',";
+        String hook = "{'name':'hook','url':'https://example.com/','filter':{'tables':['*.*']},";
 
         RawClient.RawResponse wrongPath = call("POST", "/v1/webhooks", hook + "'path':'recrod.id'}");
         RawClient.RawResponse wrongFormat = call("POST", "/v1/webhooks", hook + "'format':'row'}");
@@ -113,8 +116,7 @@ class FormatsApiTest extends OnTestNode {
         assertThat(ok(call(
                                 "POST",
                                 "/v1/webhooks",
-                                hook.replace("hook", "typo")
-                                        + "'filter':{'tables':['audit.log']},'path':'record.lien'}"))
+                                hook.replace("hook", "typo").replace("*.*", "audit.log") + "'path':'record.lien'}"))
                         .at("/warnings/0")
                         .asText())
                 .startsWith("in path, line 1, column 1: unknown column 'lien', did you mean 'line'?");

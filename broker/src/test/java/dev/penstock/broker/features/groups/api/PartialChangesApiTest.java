@@ -33,8 +33,9 @@ class PartialChangesApiTest {
         call(
                 "POST",
                 "/v1/sinks",
-                "{'name':'copy','type':'memory','endpoint':'mem://a','password':'" + MemorySinkType.PASSWORD + "'}");
-        call("POST", "/v1/webhooks", "{'name':'hook','url':'" + node.uri() + "'}");
+                "{'name':'copy','filter':{'tables':['*.*']},'type':'memory','endpoint':'mem://a','password':'"
+                        + MemorySinkType.PASSWORD + "'}");
+        call("POST", "/v1/webhooks", "{'name':'hook','filter':{'tables':['*.*']},'url':'" + node.uri() + "'}");
     }
 
     @AfterEach
@@ -48,8 +49,7 @@ class PartialChangesApiTest {
             {'where':'false'}           | {'tables':['a.t'],'actions':['insert'],'where':'false'}
             {'tables':['a.u']}          | {'tables':['a.u'],'actions':['insert'],'where':'true'}
             {'actions':[],'where':null} | {'tables':['a.t']}
-            {'tables':null,'where':''}  | {'actions':['insert']}
-            {}                          | {}
+            {'actions':null,'where':''} | {'tables':['a.t']}
             """)
     void shouldKeepThePartsOfAFilterThatItDoesNotName(String change, String after) throws IOException {
         assertChanges("filter", FILTER, change, after);
@@ -66,9 +66,27 @@ class PartialChangesApiTest {
         assertChanges("transform", TRANSFORM, change, after);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'tables':null,'where':''} | {'actions':['insert']}
+            {}                         | {}
+            """)
+    void shouldRemoveTheTablesOnlyOfAGroupThatIsPulled(String change, String after) throws IOException {
+        String body = "{'filter':" + change + "}";
+        call("PATCH", "/v1/groups/g", "{'filter':" + FILTER + "}");
+
+        assertThat(call("PATCH", "/v1/groups/g", body).get("filter")).hasToString(after.replace('\'', '"'));
+        for (String path : new String[] {"/v1/webhooks/hook", "/v1/groups/hook", "/v1/sinks/copy", "/v1/groups/copy"}) {
+            assertThat(client.call("PATCH", path, TestNode.ADMIN, body.replace('\'', '"'))
+                            .text())
+                    .as(path)
+                    .contains("INVALID_REQUEST", "must name its tables");
+        }
+    }
+
     private void assertChanges(String member, String before, String change, String after) throws IOException {
         for (String path : new String[] {"/v1/groups/g", "/v1/webhooks/hook", "/v1/sinks/copy"}) {
-            call("PATCH", path, "{'" + member + "':{}}");
+            call("PATCH", path, "{'transform':{}}");
             call("PATCH", path, "{'" + member + "':" + before + "}");
 
             call("PATCH", path, "{'" + member + "':" + change + "}");

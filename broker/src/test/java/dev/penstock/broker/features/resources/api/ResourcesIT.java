@@ -33,7 +33,7 @@ class ResourcesIT {
                     sources: [{name: crm, url: '%s', password: %s}]
                     streams: [{name: crm, retention: {}}]
                     webhooks:
-                      - {name: hook, stream: crm, url: '%s', secret: %s, backfill: true,
+                      - {name: hook, stream: crm, url: '%s', secret: %s, backfill: true, filter: {tables: ['*.*']},
                          transform: {mask: {public.notes: [note]}}}
                     """.formatted(cluster.sourceUrl(), TestCluster.PASSWORD, endpoint.url("/"), SECRET));
 

@@ -25,9 +25,9 @@ public final class SharedTargets {
             return List.of();
         }
         String address = place.get() + " " + id.orElse("");
-        List<TablePattern> tables = config.group().filter().tables().stream()
-                .map(TablePattern::parse)
-                .toList();
+        List<String> named = config.group().filter().tables();
+        List<TablePattern> tables = (named.isEmpty() ? List.of(TablePattern.ALL) : named)
+                .stream().map(TablePattern::parse).toList();
         String lacking;
         if (hasSeveralNames(tables) && !reads(address, "table")) {
             lacking = "metadata.table";
