@@ -20,7 +20,7 @@ import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  */
 public final class SentMessages {
 
-    /** The search begins at the end of the stream, and ends after this time. */
-    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The search covers this much of the end of the stream. A time would make the verdict depend on the load. */
+    private static final long SEARCHED_BYTES = 64 << 20;
 
     private SentMessages() {}
 
@@ -87,15 +87,16 @@ public final class SentMessages {
             return false;
         }
         GroupFilter filter = GroupFilter.of(sink);
-        long deadline = System.nanoTime() + SEARCH_NANOS;
+        long searched = 0;
         try (MachineView view = state.openView()) {
             long end = view.stream(sink.streamId()).map(StreamState::end).orElse(0L);
             Optional<StoredBatch> batch = view.batchAt(sink.streamId(), end - 1);
-            while (batch.isPresent() && deadline - System.nanoTime() > 0) {
+            while (batch.isPresent() && searched < SEARCHED_BYTES) {
                 if (hasMessage(batch.get(), filter)) {
                     return true;
                 }
-                batch = view.batchAt(sink.streamId(), batch.get().baseOffset() - 1);
+                searched += batch.get().encoded().length;
+batch = view.batchAt(sink.streamId(), batch.get().baseOffset() - 1);
             }
             return false;
         }
