@@ -136,7 +136,8 @@ public final class Workspace implements AutoCloseable {
     public EmbeddedServer startPostgres(int port) throws IOException, SQLException, InterruptedException {
         screen.step("starting Postgres on port " + port);
         Path home = directory.resolve("postgres");
-        EmbeddedServer server = new EmbeddedServer(home, binaries(), port, Map.of());
+        EmbeddedServer server =
+                new EmbeddedServer(home, binaries(), port, Map.of("cluster_name", "penstock-" + command));
         watchdog().watchPostgres(server.dataDirectory());
         undo.push(server::stop);
         startWithoutInterruption(server);

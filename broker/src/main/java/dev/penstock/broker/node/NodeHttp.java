@@ -29,6 +29,7 @@ import dev.penstock.broker.features.members.MemberUrls;
 import dev.penstock.broker.features.members.api.MemberRoutes;
 import dev.penstock.broker.features.replay.api.ReplayApi;
 import dev.penstock.broker.features.sources.SourceTables;
+import dev.penstock.broker.features.sources.api.DevApi;
 import dev.penstock.broker.features.sources.api.SourceRoutes;
 import dev.penstock.broker.features.streams.api.LeaderWarnings;
 import dev.penstock.broker.features.tables.api.TableApi;
@@ -212,6 +213,9 @@ final class NodeHttp implements AutoCloseable {
                 responses));
         routes.add(new WaitApi(services.waits, groups.delivery().holds()).route());
         services.tests.ifPresent(tests -> routes.addAll(new TestApi(tests, new WebhookGuard(services.ports)).routes()));
+        if (NodeSettings.isOfDev(config)) {
+            routes.add(new DevApi(services.sourceAdministration).route());
+        }
         routes.addAll(SourceRoutes.of(
                 services.ports,
                 services.report,

@@ -37,14 +37,20 @@ import java.util.stream.Collectors;
 /** Converts the configuration into the settings of each part. Pure. */
 public final class NodeSettings {
 
-    /** The id of a cluster that {@code penstock dev --throwaway} has made. */
-    private static final String THROWAWAY_ID = "dev-[a-z0-9]{12}-throwaway";
+    /** The id of a cluster that {@code penstock dev} has made. */
+    private static final String DEV_ID = "dev-[a-z0-9]{12}";
+
+    private static final String THROWAWAY_ID = DEV_ID + "-throwaway";
 
     private NodeSettings() {}
 
     /** Returns whether tests may reset this node. The id of a cluster cannot be changed, so no setting allows that for an existing one. */
     static boolean isThrowaway(NodeConfig config) {
         return config.cluster().id().matches(THROWAWAY_ID);
+    }
+
+    static boolean isOfDev(NodeConfig config) {
+        return config.cluster().id().matches(DEV_ID) || isThrowaway(config);
     }
 
     static RaftConfig raft(NodeConfig config) {

@@ -175,7 +175,7 @@ class DevCommandIT {
     }
 
     @Test
-    void shouldGoOnFollowingTheDatabaseIfAColumnCannotBeExcluded() throws Exception {
+    void shouldStopOrRefuseIfAColumnCannotBeExcluded() throws Exception {
         save("""
                 sources: [{name: shop, excluded_columns: {public.orders: [id, secret]}}]
                 groups: [{name: worker, stream: shop}]
@@ -183,12 +183,31 @@ class DevCommandIT {
         Dev dev = dev("postgres", "--http-port=" + port);
         work(dev);
 
-        sql(ORDERS);
-        dev.awaitLine("note: public.orders.id is not excluded");
-        sql("create table later (id int primary key)");
+        sql(ORDERS + "insert into orders values (1)");
 
-        dev.awaitLine("public.later");
-        assertThat(Files.readString(dev.log())).containsOnlyOnce("is not excluded");
+        dev.awaitLine("sources include-column shop");
+        assertThat(handled).noneMatch(event -> event.startsWith("insert"));
+        Dev refused = dev("postgres", "--http-port=0");
+        assertThat(refused.exitCode()).isEqualTo(1);
+        refused.awaitLine("excluded_columns: id belongs to the key");
+    }
+
+    @Test
+    void shouldRefuseADatabaseOfAClusterThatIsDown() throws Exception {
+        save(FILE);
+        sql(ORDERS);
+        postgres.executeIn("shop", "select pg_create_logical_replication_slot('production', 'pgoutput')");
+
+        for (Dev refused :
+                List.of(dev("postgres", "--http-port=" + port), dev("app:secret", "--http-port=0", "--throwaway"))) {
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(refused.log())
+                    .content()
+                    .contains("penstock dev: use a database of your own", "slot production")
+                    .doesNotContain("starting a node");
+        }
+
+        assertThat(postgres.queryIn("shop", OBJECTS)).containsExactly("production");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.dev;
 
 import dev.penstock.broker.cli.dev.DevDatabase.Table;
+import dev.penstock.broker.features.sources.api.DevApi;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.SourceInfo;
 import dev.penstock.client.Sources;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * is applied. Thread-safe.
  */
 public final class Capture {
+    static final String KEY_EXCLUDED = "key_excluded";
+
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(Capture.class);
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration START_INTERVAL = Duration.ofMillis(30);
@@ -31,6 +33,7 @@ public final class Capture {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
     private final Sources sources;
+    private final ColumnRequests columns;
     private final DevDatabase database;
     private final Choices choices;
     private final Optional<TestRequests> tests;
@@ -42,8 +45,8 @@ public final class Capture {
     /** The quoted names of tables that have rows for which there was no event. */
     private final Set<String> missed = new HashSet<>();
 
-    /** By table, the file's excluded columns that no migration has added yet. */
-    private final Map<String, Set<String>> toExclude = new HashMap<>();
+    /** Why the database is not followed any more. */
+    private volatile Optional<DevException> refusal = Optional.empty();
 
     /** The tables that had rows when the last step published them. */
     private volatile List<String> late = List.of();
@@ -64,11 +67,13 @@ public final class Capture {
 
     public Capture(
             Sources sources,
+            ColumnRequests columns,
             DevDatabase database,
             Choices choices,
             Optional<TestRequests> tests,
             Consumer<String> say) {
         this.sources = sources;
+        this.columns = columns;
         this.database = database;
         this.choices = choices;
         this.tests = tests;
@@ -96,11 +101,11 @@ public final class Capture {
             }
         }
         isReset &= !earlier.isEmpty();
+        excludeColumns(declared);
         configure(declared);
         if (!earlier.isEmpty()) {
             sources.resume(choices.stream());
         }
-        excludeColumns(declared);
         awaitStreaming();
         thread = new Thread(this::follow, "penstock-capture");
         thread.setDaemon(true);
@@ -114,9 +119,11 @@ public final class Capture {
                     + choices.stream() + ": start penstock dev again");
         }
         try {
+            // The connection may be new, and lead to another database.
+            isReset |= database.createPublication();
+            excludeColumns(declared);
             select(declared);
             configure(declared);
-            excludeColumns(declared);
         } catch (SQLException | PenstockException e) {
             database.disconnect();
             throw new DevException(String.valueOf(e.getMessage()));
@@ -125,6 +132,14 @@ public final class Capture {
 
     public synchronized List<String> tables() {
         return captured;
+    }
+
+    /** Throws if a cluster has come to read the database. */
+    public void requireFollowing() throws DevException {
+        Optional<DevException> found = refusal;
+        if (found.isPresent()) {
+            throw found.get();
+        }
     }
 
     /** Call it on the thread that has called {@link #start}. */
@@ -184,47 +199,37 @@ public final class Capture {
         }
     }
 
-    /** A throw-away database has all its tables, so there the node refuses what production would refuse, such as a mistyped name. */
-    private void excludeColumns(Declared declared) throws SQLException {
-        toExclude.clear();
-        declared.excludedColumns().forEach((table, columns) -> {
-            if (choices.isThrowaway()) {
-                sources.databases().excludeColumns(choices.stream(), table, columns, null, false);
-            } else {
-                toExclude.put(table, new HashSet<>(columns));
-            }
-        });
-        excludeExisting();
-    }
-
-    private void excludeExisting() throws SQLException {
-        for (Map.Entry<String, Set<String>> table : toExclude.entrySet()) {
-            List<String> existing = database.columns(table.getKey()).stream()
-                    .filter(table.getValue()::contains)
-                    .toList();
-            for (String column : existing) {
-                exclude(table.getKey(), column);
-                table.getValue().remove(column);
+    /**
+     * Comes before the source gets the tables, so that it stores no value. A throw-away database has all its tables, so there the node refuses
+     * what production would refuse, such as a mistyped name.
+     */
+    private void excludeColumns(Declared declared) throws SQLException, InterruptedException, DevException {
+        if (!declared.knowsExcludedColumns()) {
+            throw new DevException(
+                    "excluded_columns: list the columns that must not be stored, or remove this member if there are none");
+        }
+        List<DevApi.Column> present = new ArrayList<>();
+        List<DevApi.Column> coming = new ArrayList<>();
+        for (Map.Entry<String, List<String>> table : declared.excludedColumns().entrySet()) {
+            List<String> existing = choices.isThrowaway() ? table.getValue() : database.columns(table.getKey());
+            for (String name : table.getValue()) {
+                (existing.contains(name) ? present : coming).add(new DevApi.Column(table.getKey(), name));
             }
         }
-        toExclude.values().removeIf(Set::isEmpty);
-    }
-
-    /** The node would refuse the column in every step, so it is asked again only when the file changes. */
-    private void exclude(String table, String column) {
-        try {
-            sources.databases().excludeColumns(choices.stream(), table, List.of(column), null, false);
-        } catch (PenstockException e) {
-            if (e.isUnavailable() || e.status() / 100 != 4) {
-                throw e;
-            }
-            say.accept("note: " + table + "." + column + " is not excluded, so events have its values: " + e.detail());
+        if (!present.isEmpty() || !coming.isEmpty()) {
+            columns.exclude(database.exclusion(choices.stream(), present, coming));
         }
+        coming.forEach(column -> say.accept("note: " + column.table() + "." + column.name()
+                + " does not exist yet, and is excluded when a migration adds it"));
     }
 
     private void awaitStreaming() throws SQLException, InterruptedException, DevException {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         for (SourceInfo source = step(); !isStreaming(source); source = step()) {
+            if (source.code().equals(KEY_EXCLUDED)) {
+                throw new DevException("take the column out of excluded_columns, and name another --data-dir, because "
+                        + source.detail());
+            }
             if (System.nanoTime() - deadline > 0) {
                 throw new DevException(
                         "changes are not captured: " + Objects.requireNonNullElse(source.detail(), source.code()));
@@ -239,6 +244,8 @@ public final class Capture {
                 awaitTurn();
                 attempt();
             }
+        } catch (DevException refused) {
+            refusal = Optional.of(refused);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -256,7 +263,7 @@ public final class Capture {
         Thread.sleep(INTERVAL.toMillis());
     }
 
-    private synchronized void attempt() {
+    private synchronized void attempt() throws DevException {
         late = List.of();
         try {
             boolean isPaused = step().state().equals("paused");
@@ -276,10 +283,10 @@ public final class Capture {
         }
     }
 
-    private SourceInfo step() throws SQLException {
+    private SourceInfo step() throws SQLException, DevException {
+        database.requireNoActiveCluster();
         isReset |= database.createPublication();
         database.createTrigger();
-        excludeExisting();
         List<Table> tables = look();
         if (tables.stream().anyMatch(Table::needsChange)) {
             change(tables);

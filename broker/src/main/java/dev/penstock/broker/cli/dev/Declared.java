@@ -62,6 +62,12 @@ public record Declared(List<Resource> resources, List<String> leftOut, List<Stri
         return source().map(source -> source.path("publication").textValue()).orElse("penstock");
     }
 
+    /** Returns false for an export that was made while the database did not respond. */
+    boolean knowsExcludedColumns() {
+        return source().filter(source -> source.path("excluded_columns").isTextual())
+                .isEmpty();
+    }
+
     Map<String, List<String>> excludedColumns() {
         Map<String, List<String>> columns = new TreeMap<>();
         source().ifPresent(source ->

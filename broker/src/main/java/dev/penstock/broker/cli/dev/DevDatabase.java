@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.dev;
 
+import dev.penstock.broker.features.sources.api.DevApi;
 import dev.penstock.client.Sources;
 import dev.penstock.local.postgres.DemoDatabase;
 import java.sql.Connection;
@@ -20,6 +21,9 @@ public final class DevDatabase {
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(DevDatabase.class);
     private static final String SCRATCH = "Penstock drops this publication and its slot when penstock dev has ended.";
     private static final String NO_DATABASE = "3D000";
+
+    /** The name that a run has in its embedded Postgres. No production has that database, so any node may read it too. */
+    private static final String EMBEDDED_NAME = "penstock";
 
     /** The SQLSTATEs of a table that is locked, is gone, or has been added or removed by somebody else. */
     private static final Set<String> OVERTAKEN = Set.of("55P03", "40P01", "42P01", "3F000", "42710", "42704");
@@ -71,16 +75,38 @@ public final class DevDatabase {
         return new Sources.NewSource(stream, login.text(), null, null, name, name, List.of(), null);
     }
 
+    DevApi.Exclusion exclusion(String stream, List<DevApi.Column> present, List<DevApi.Column> coming) {
+        return new DevApi.Exclusion(stream, login.text(), name, present, coming);
+    }
+
     void select(PublicationSql.Selection selection) {
         hasCurrentTrigger &= selection.equals(sql.selection());
         sql = new PublicationSql(name, selection);
     }
 
-    /** Returns true if the publication was missing. */
-    boolean createPublication() throws SQLException {
+    /** Refuses a database that a cluster reads, also while that cluster is down. It changes nothing. */
+    void requireNoCluster() throws SQLException, DevException {
+        refuseAny(ClusterSlots.possible(name));
+    }
+
+    /** Refuses only a cluster that is reading, because the slot of another program is idle whenever that program restarts. */
+    void requireNoActiveCluster() throws SQLException, DevException {
+        refuseAny(ClusterSlots.active(name));
+    }
+
+    private void refuseAny(String slotQuery) throws SQLException, DevException {
+        List<String> slots = name.equals(EMBEDDED_NAME) ? List.of() : texts(slotQuery);
+        if (!slots.isEmpty()) {
+            throw new DevException(ClusterSlots.refusal(slots.getFirst()));
+        }
+    }
+
+    /** Returns true if the publication was missing. The address may then lead to another database, so a cluster is refused again. */
+    boolean createPublication() throws SQLException, DevException {
         if (exists("select 1 from pg_publication where pubname = '" + name + "'")) {
             return false;
         }
+        requireNoCluster();
         boolean sendsGenerated = exists("select 1 where current_setting('server_version_num')::int >= 180000");
         execute("create publication " + name + (publishesAll ? " for all tables" : "")
                 + (sendsGenerated ? " with (publish_generated_columns = stored)" : "")

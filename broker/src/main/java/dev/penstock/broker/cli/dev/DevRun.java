@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** Runs {@code penstock dev} from start to end. Confined to one thread. */
 public final class DevRun {
@@ -49,6 +50,7 @@ public final class DevRun {
     private record Running(
             ManagedProcess node,
             PenstockClient client,
+            Capture capture,
             AppliedResources resources,
             Optional<FileFollower> file,
             IdentityOffer offer,
@@ -100,7 +102,13 @@ public final class DevRun {
         Optional<TestRequests> tests = options.isThrowaway()
                 ? Optional.of(new TestRequests(node, state.key().token()))
                 : Optional.empty();
-        Capture capture = new Capture(client.sources(), database, choices(state, declared), tests, screen::error);
+        Capture capture = new Capture(
+                client.sources(),
+                new ColumnRequests(node, state.key().token()),
+                database,
+                choices(state, declared),
+                tests,
+                screen::error);
         workspace.atEnd(capture::stop);
         capture.prepare(declared);
         cluster.awaitReady(READY_TIMEOUT);
@@ -120,16 +128,19 @@ public final class DevRun {
         // The end of the input ends a throw-away node, so another thread reads it.
         InputStream answers = options.isThrowaway() ? InputStream.nullInputStream() : System.in;
         IdentityOffer offer = new IdentityOffer(client, declared.stream(), answers, screen::error);
-        return new Running(cluster.process(NODE), client, resources, follower, offer, announce);
+        return new Running(cluster.process(NODE), client, capture, resources, follower, offer, announce);
     }
 
-    private DevDatabase openDatabase(DatabaseLogin postgres, DemoState state) throws IOException {
+    private DevDatabase openDatabase(DatabaseLogin postgres, DemoState state)
+            throws IOException, SQLException, DevException {
         boolean isKept = options.dataDir().isPresent() || state.isEmbedded();
         DevDatabase database = new DevDatabase(
                 postgres,
                 state.names().slot(),
                 isKept,
                 state.isEmbedded() && options.resourceFile().isEmpty());
+        workspace.atEnd(database::disconnect);
+        database.requireNoCluster();
         workspace.atEnd(database::close);
         if (!isKept) {
             CleanUp.arrange(workspace, postgres);
@@ -138,7 +149,7 @@ public final class DevRun {
     }
 
     private void follow(Running running, ShutdownSignal ending)
-            throws IOException, SQLException, InterruptedException, StoppedException {
+            throws IOException, SQLException, InterruptedException, StoppedException, DevException {
         ManagedProcess node = running.node();
         LimitWarnings warnings = new LimitWarnings(List.of(node.log()));
         AlertLines alerts = new AlertLines();
@@ -148,6 +159,7 @@ public final class DevRun {
             if (!node.isAlive()) {
                 throw new StoppedException("the node ended with status " + node.exitCode() + ":\n" + node.logTail());
             }
+            running.capture().requireFollowing();
             if (running.file().isPresent()) {
                 running.file().get().step();
                 running.offer().step(running.resources().lackingIdentity());
@@ -164,11 +176,12 @@ public final class DevRun {
         }
     }
 
-    /** {@link Capture} accepts each gap and says so. A source then needs the developer only if somebody else reads its slot. */
+    /** {@link Capture} accepts each gap and says so. A source then needs the developer only if somebody else reads its slot, or a key is excluded. */
     private static List<Alert> alertsOf(PenstockClient client) {
         return client.alerts().list().stream()
                 .filter(alert -> !alert.code().equals("source_stopped")
-                        || client.sources().show(alert.subject()).code().equals("slot_contested"))
+                        || Set.of("slot_contested", Capture.KEY_EXCLUDED)
+                                .contains(client.sources().show(alert.subject()).code()))
                 .toList();
     }
 
