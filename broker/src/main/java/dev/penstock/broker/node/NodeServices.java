@@ -263,6 +263,7 @@ final class NodeServices {
                 new GroupStalls(groups, turn, OwnStatus::nowMillis)::of,
                 new UnusedQueues(groups.activities(), ports, turn, OwnStatus::nowMillis)::of,
                 groups.activities()::of,
+                sources::has,
                 new WorkSurveyor(
                         new SourceWork(
                                 () -> sources.toRead().stream()

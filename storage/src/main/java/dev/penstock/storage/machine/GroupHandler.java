@@ -156,6 +156,7 @@ final class GroupHandler {
                             + ", which does not exist, and would be lost with the queue " + group.name
                             + "; create that queue first, so that it gets them");
         }
+        claims.forgetReceived(entry, group);
         endGeneration(entry, group);
         if (group.deadLetters > 0) {
             SweepTable.insert(entry.tx, group.id, SweepTable.DEAD_LETTERS, 0);

@@ -269,6 +269,11 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
         return UnclaimedTable.all(view, streamId);
     }
 
+    /** Returns the other source of the same database whose stream has the queue of these messages. */
+    public Optional<SourceState> receiverOf(int streamId, UnclaimedMessages messages) {
+        return UnclaimedTable.receiver(view, streamId, messages);
+    }
+
     public LargeValues largeValues(int streamId) {
         return LargeValueTable.get(view, streamId);
     }

@@ -8,6 +8,7 @@ import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnclaimedMessages;
+import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.UnclaimedTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +119,30 @@ final class QueueClaims {
             }
         }
         return new Claim(Math.max(first, stream.earliest()), lost);
+    }
+
+    /** Before a queue is deleted, other streams of its database forget the messages that it has had, so that no later queue gets them again. */
+    void forgetReceived(ApplyContext entry, Group queue) {
+        if (!state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+            return;
+        }
+        long readMicros = BatchMetadata.last(entry.tx, queue.streamId)
+                .map(BatchMetadata::maxCommitMicros)
+                .orElse(0L);
+        for (StreamState stream : state.sourceStreams()) {
+            for (String name : List.of(queue.name, GroupName.queueOf(queue.name, true))) {
+                UnclaimedTable.get(entry.tx, stream.id(), name)
+                        .filter(messages -> messages.areFor(queue.name, queue.config))
+                        .filter(messages -> UnclaimedTable.receiver(entry.tx, stream.id(), messages)
+                                .filter(source -> source.streamId() == queue.streamId)
+                                .isPresent())
+                        // The queue's source may have been removed before the last of them.
+                        .filter(messages -> BatchMetadata.holding(entry.tx, stream, messages.lastOffset())
+                                .filter(batch -> batch.maxCommitMicros() > readMicros)
+                                .isEmpty())
+                        .ifPresent(messages -> UnclaimedTable.take(entry.tx, stream.id(), name));
+            }
+        }
     }
 
     /**

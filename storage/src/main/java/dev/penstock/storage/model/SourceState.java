@@ -82,6 +82,14 @@ public record SourceState(
         return with(phase, last, endsTransaction, bound, newTimeline, stopReason);
     }
 
+    /** Returns whether both read one database. A copy of a server has its system identifier, but mostly another timeline. */
+    public boolean readsDatabaseOf(SourceState other) {
+        return !systemId.isEmpty()
+                && systemId.split(":", 2)[0].equals(other.systemId.split(":", 2)[0])
+                && timeline == other.timeline
+                && database.equals(other.database);
+    }
+
     public SourceState stopped(String reason) {
         return with(Phase.STOPPED, last, endsTransaction, bound, timeline, reason);
     }

@@ -1,5 +1,6 @@
 package dev.penstock.storage.model;
 
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -21,6 +22,16 @@ public record UnclaimedMessages(String queue, long firstOffset, long lastOffset,
     /** Returns whether a queue with their name can still be created. */
     public boolean canBeClaimed(Predicate<String> isNameOfGroup) {
         return GroupName.isValid(queue) && !queue.endsWith(".standard") && !isNameOfGroup.test(queue);
+    }
+
+    /** Returns the names that the group of their queue can have. */
+    public List<String> groupNames() {
+        return GroupName.isFifo(queue) ? List.of(GroupName.withoutSuffix(queue), queue) : List.of(queue);
+    }
+
+    /** Returns whether a group with one of the {@link #groupNames} is their queue, on whichever stream. */
+    public boolean areFor(String group, GroupConfig config) {
+        return config.queue().isPresent() && (group.equals(queue) || config.ordering() == GroupConfig.Ordering.KEY);
     }
 
     public UnclaimedMessages followedBy(UnclaimedMessages later) {

@@ -7,6 +7,8 @@ import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnclaimedMessages;
 import java.nio.ByteBuffer;
@@ -44,9 +46,26 @@ public final class UnclaimedTable {
     /** Returns the oldest of the messages that the stream still has, and that a new queue can get. */
     public static Optional<UnclaimedMessages> oldestKept(
             KeyReader reader, StreamState stream, Predicate<String> isNameOfGroup) {
+        boolean releasesReceived = Feature.SOURCE_DEFINITIONS.isIn(
+                MetaTable.counters(MetaTable.storedCounters(reader)).featureLevel());
         return all(reader, stream.id()).stream()
                 .filter(messages -> messages.lastOffset() >= stream.earliest() && messages.canBeClaimed(isNameOfGroup))
+                .filter(messages -> !releasesReceived
+                        || receiver(reader, stream.id(), messages).isEmpty())
                 .min(Comparator.comparingLong(UnclaimedMessages::firstOffset));
+    }
+
+    /** Every source of a database reads all its messages. Returns the other one whose stream has the queue of these. */
+    public static Optional<SourceState> receiver(KeyReader reader, int streamId, UnclaimedMessages messages) {
+        Optional<SourceState> own = SourceTable.get(reader, streamId);
+        return messages.groupNames().stream()
+                .flatMap(name -> GroupTable.idOf(reader, name).stream().boxed())
+                .flatMap(id -> GroupTable.get(reader, id).stream())
+                .map(GroupTable.Row::state)
+                .filter(group -> group.streamId() != streamId && messages.areFor(group.name(), group.config()))
+                .flatMap(group -> SourceTable.get(reader, group.streamId()).stream())
+                .filter(source -> own.filter(source::readsDatabaseOf).isPresent())
+                .findFirst();
     }
 
     public static void put(Transaction tx, int streamId, UnclaimedMessages messages) {

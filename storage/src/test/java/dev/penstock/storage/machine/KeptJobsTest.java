@@ -13,9 +13,11 @@ import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LeaseRef;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SendOptions;
+import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.UnclaimedMessages;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -119,6 +121,50 @@ class KeptJobsTest {
         GroupState queue = create("jobs", Ordering.NONE);
         assertThat(queue.readPosition()).isEqualTo(1);
         assertThat(queue.losses().atMost()).isZero();
+    }
+
+    /** Adds a source whose stream gets the queues, and has the number 2. */
+    private void addSource(String database) {
+        f.apply(new Command.RaiseFeatureLevel(Feature.SOURCE_DEFINITIONS.level()));
+        f.apply(new Command.SourceIntent("other", database, "other", "pub"));
+        f.apply(new Command.SourceReady(2, "7:99", 1, new Lsn(5)));
+        f.apply(new GroupCommand.CreateGroup(
+                "jobs",
+                2,
+                new StartPosition.Latest(),
+                QueueFixture.queue("jobs", Ordering.KEY).config()));
+        f.apply(new RetentionCommand.SetRetentionWithShare(
+                new RetentionCommand.SetRetention(1, Retention.UNLIMITED), 70));
+    }
+
+    private long earliestAfterATrim() {
+        return ((Reply.Trimmed) f.apply(new RetentionCommand.TrimAcknowledged(1, 1, List.of()))).earliest();
+    }
+
+    @Test
+    void shouldNotKeepWhatAQueueGetsFromAnotherSourceOfTheDatabase() {
+        addSource("shop");
+        send("jobs.fifo");
+
+        assertThat(earliestAfterATrim()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldKeepWhatIsSentToTheQueueOfAnotherDatabase() {
+        addSource("crm");
+        send("jobs.fifo");
+
+        assertThat(earliestAfterATrim()).isZero();
+    }
+
+    @Test
+    void shouldGiveAQueueThatMovesToAnotherSourceTheMessagesThatItHasNotHad() {
+        addSource("shop");
+        send("jobs.fifo");
+
+        delete("jobs");
+
+        assertThat(create("jobs", Ordering.KEY).readPosition()).isZero();
     }
 
     @Test

@@ -6,12 +6,14 @@ import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.Subject;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnclaimedMessages;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** The alert for messages that were sent to a queue which does not exist. Stateless. */
 public final class UnclaimedRules {
@@ -21,13 +23,22 @@ public final class UnclaimedRules {
 
     private UnclaimedRules() {}
 
-    /** Returns what the alert names, by stream. The offsets are those that clients see. */
-    public static Map<String, List<UnclaimedMessages>> survey(MachineView view, long wallMillis) {
+    /**
+     * Returns what the alert names, by stream. The offsets are those that clients see.
+     *
+     * @param isSource false for the name of a source that was removed, whose queues get nothing any more
+     */
+    public static Map<String, List<UnclaimedMessages>> survey(
+            MachineView view, Predicate<String> isSource, long wallMillis) {
         Map<String, List<UnclaimedMessages>> byStream = new TreeMap<>();
         for (StreamState stream : view.streams()) {
             List<UnclaimedMessages> named = view.unclaimed(stream.id()).stream()
                     .filter(one -> wallMillis - one.lastWallMillis() < SHOWN_MILLIS
                             || one.canBeClaimed(name -> view.group(name).isPresent()))
+                    .filter(one -> view.receiverOf(stream.id(), one)
+                            .map(SourceState::name)
+                            .filter(isSource)
+                            .isEmpty())
                     .map(one -> new UnclaimedMessages(
                             one.queue(),
                             stream.shown(one.firstOffset()),

@@ -50,6 +50,7 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,7 @@ public final class StateSurveyor {
      * @param stalls by group id
      * @param unusedQueues by group id
      * @param activity by the name of a group
+     * @param isSource whether a source of this name is configured or added
      */
     public record LeaderKnowledge(
             BiFunction<GroupState, String, GroupNeeds> missing,
@@ -85,6 +87,7 @@ public final class StateSurveyor {
             BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls,
             BiFunction<MachineView, List<GroupState>, Map<Integer, UnusedQueue>> unusedQueues,
             Function<String, GroupActivity> activity,
+            Predicate<String> isSource,
             WorkSurveyor work) {}
 
     private final AppliedState state;
@@ -117,7 +120,7 @@ public final class StateSurveyor {
                         .withWork(new DueWork.Survey(
                                 view.appliedTerm(), began, leader.work.survey(view, groups, documents, wallMillis)))
                         .withOmitted(omitted(view))
-                        .withUnclaimed(UnclaimedRules.survey(view, wallMillis))
+                        .withUnclaimed(UnclaimedRules.survey(view, leader.isSource, wallMillis))
                         .withPublications(view.sources().stream()
                                 .map(SourceState::name)
                                 .collect(Collectors.toMap(name -> name, leader.publications)))

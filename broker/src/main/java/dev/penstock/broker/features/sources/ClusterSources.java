@@ -160,6 +160,11 @@ public final class ClusterSources implements FeatureSupport {
         return all().stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
+    /** Returns whether a source of this name is configured or added, paused or not. */
+    public boolean has(String name) {
+        return find(name).isPresent();
+    }
+
     Optional<AddedSource> added(String name) {
         try (MachineView view = state.openView()) {
             return view.addedSources().stream()

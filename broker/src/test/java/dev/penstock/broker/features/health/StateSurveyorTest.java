@@ -68,6 +68,7 @@ class StateSurveyorTest {
                 (view, groups) -> Map.of(),
                 new UnusedQueues(served.groups.activities(), served.log, new LargeEventTurn(), () -> 0)::of,
                 served.groups.activities()::of,
+                source -> true,
                 new WorkSurveyor(
                         new SourceWork(Set::of, List::of),
                         new GroupWork(served.groups, new LargeEventTurn(), served.log::logTimeMillis),

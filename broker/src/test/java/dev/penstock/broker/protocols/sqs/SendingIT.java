@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.client.Sources;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.TestCluster;
 import java.sql.Connection;
@@ -193,6 +194,57 @@ class SendingIT {
         sqs.deleteQueue(request -> request.queueUrl(url));
         cluster.postgres().execute(emit.formatted("in between"));
         assertThat(QueueReader.bodies(reader.drain(queue("early"), 1))).containsExactly("in between");
+    }
+
+    @Test
+    void shouldMissNoQueueThatAnotherSourceOfTheDatabaseServes() throws Exception {
+        String emit = "select pg_logical_emit_message(true, 'penstock:q:%s', 'job')";
+        String url = queue("served");
+        String ordered = queue("served-in-order.fifo");
+        cluster.client()
+                .sources()
+                .add(new Sources.NewSource(
+                        "twin",
+                        cluster.sourceUrl(),
+                        TestCluster.PASSWORD,
+                        null,
+                        null,
+                        TestCluster.PUBLICATION,
+                        List.of(),
+                        null));
+        await().until(() -> cluster.client().sources().show("twin").phase().equals("ready"));
+        try {
+            cluster.postgres()
+                    .execute(
+                            emit.formatted("served"),
+                            emit.formatted("served-in-order.fifo"),
+                            emit.formatted("nowhere"));
+            reader.drain(url, 1);
+            reader.drain(ordered, 1);
+
+            assertThat(await().until(() -> missingOnTwin(), summary -> summary.contains("nowhere")))
+                    .doesNotContain("served");
+
+            sqs.deleteQueue(request -> request.queueUrl(url));
+            sqs.deleteQueue(request -> request.queueUrl(ordered));
+            cluster.postgres().execute(emit.formatted("nowhere"));
+
+            assertThat(await().until(() -> missingOnTwin(), summary -> summary.contains("nowhere (2")))
+                    .doesNotContain("served");
+            reader.drain(queue("nowhere"), 2);
+            await().until(() -> missingOnTwin().isEmpty());
+        } finally {
+            cluster.deleteSource("twin");
+        }
+    }
+
+    private String missingOnTwin() {
+        return cluster.client().alerts().list().stream()
+                .filter(alert ->
+                        alert.code().equals("queue_missing") && alert.subject().equals("twin"))
+                .map(alert -> alert.summary())
+                .findFirst()
+                .orElse("");
     }
 
     @Test
