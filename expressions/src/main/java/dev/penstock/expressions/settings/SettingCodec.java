@@ -7,6 +7,7 @@ import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
@@ -83,6 +84,10 @@ public final class SettingCodec {
 
     public Optional<MasterKey> masterKey() {
         return masterKey;
+    }
+
+    public boolean supports(Feature feature) {
+        return cluster.supports(feature);
     }
 
     /** Throws {@link Refused} if some node would not understand this setting. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.settings.SecretUrl;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.text.Excerpt;
@@ -14,6 +15,7 @@ import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.expressions.lineage.StreamNames;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.settings.SettingCodec;
+import dev.penstock.sinks.types.settings.SealedFields;
 import dev.penstock.sinks.types.spi.Copy;
 import dev.penstock.sinks.types.spi.CopySettings;
 import dev.penstock.sinks.types.spi.Destination;
@@ -62,7 +64,7 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
             return json;
         }
 
-        /** Returns the same with {@code true} for each secret, or for each of its parts. */
+        /** Returns the same with {@code true} for each secret, or for each of its parts. Of an unreadable URL it has the origin. */
         public ObjectNode withoutSecrets() {
             ObjectNode json = json();
             for (Setting<?> setting : type.allSettings()) {
@@ -70,6 +72,8 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
                     parts.properties().forEach(part -> part.setValue(BooleanNode.TRUE));
                 } else if (setting.isSecret() && json.has(setting.name())) {
                     json.put(setting.name(), true);
+                } else if (unreadable.containsKey(setting) && SecretUrl.canBeIn(setting)) {
+                    json.set(setting.name(), values.json(setting));
                 }
             }
             return json;
@@ -89,7 +93,7 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
     StoredForm form(String type) {
         return ConsumerKind.ofSinkType(type) == ConsumerKind.WEBHOOK
                 ? new EndpointRow(codec, ports.wallClock())
-                : new TaggedForm(codec, ports.state(), cluster);
+                : new TaggedForm(type(type), codec, ports.state(), cluster);
     }
 
     /** Returns the values that a stored sink has if the given ones replace its own. */
@@ -103,10 +107,32 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
                 form.read(sink, setting).ifPresent(value -> values.put(setting, value));
             } catch (Refused otherMasterKey) {
                 unreadable.put(setting, String.valueOf(otherMasterKey.getMessage()));
+                if (SecretUrl.canBeIn(setting)) {
+                    form.readUnsealed(sink, setting).ifPresent(origin -> values.put(setting, origin));
+                }
             }
         }
         unreadable.keySet().removeAll(given.all().keySet());
         return new Opened(type, merged(values, given), unreadable);
+    }
+
+    /** Returns the secret URL that a sink has as text, if it can be encrypted. An earlier release has stored it so. */
+    SettingValues unsealedUrl(StoredSink sink) {
+        if (!SealedFields.canBeWritten(codec)
+                || types.stream().noneMatch(type -> type.name().equals(sink.type()))) {
+            return SettingValues.NONE;
+        }
+        Map<Setting<?>, JsonNode> urls = new LinkedHashMap<>();
+        type(sink.type()).settings().stream()
+                .filter(SecretUrl::canBeIn)
+                .forEach(setting -> form(sink.type())
+                        .readUnsealed(sink, setting)
+                        .filter(url -> SecretUrl.is(url.asText()))
+                        .ifPresent(url -> urls.put(setting, url)));
+        // A leader with a wrong master key would make the URL unreadable for the other nodes.
+        return urls.isEmpty() || !open(sink, SettingValues.NONE).unreadable.isEmpty()
+                ? SettingValues.NONE
+                : new SettingValues(urls);
     }
 
     /** Nobody can read a secret back, so one with parts is changed part by part: null removes a part, and true keeps it. */

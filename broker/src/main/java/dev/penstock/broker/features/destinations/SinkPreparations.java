@@ -4,8 +4,12 @@ import dev.penstock.base.net.Ignored;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.expressions.EventShape;
 import dev.penstock.sinks.types.settings.MigrationField;
+import dev.penstock.sinks.types.settings.SealedFields;
+import dev.penstock.sinks.types.spi.StoredForm;
+import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
@@ -33,12 +37,35 @@ final class SinkPreparations {
     /** The plan version for which the state of each copy is stored, by the name of its sink. */
     private final Map<String, Long> recorded = new ConcurrentHashMap<>();
 
+    /** The revision in which each sink was found without a URL to encrypt. */
+    private final Map<String, Long> sealed = new ConcurrentHashMap<>();
+
     SinkPreparations(SinkService service) {
         this.service = service;
     }
 
     void retain(Set<String> sinks) {
         recorded.keySet().retainAll(sinks);
+        sealed.keySet().retainAll(sinks);
+    }
+
+    /** Begins to encrypt a URL that an earlier release has stored as text. The sink can run meanwhile. */
+    void sealUrl(StoredSink sink) {
+        SinkDestinations destinations = service.destinations();
+        if (!SealedFields.canBeWritten(destinations.codec())
+                || sealed.getOrDefault(sink.name(), 0L) == sink.revision()) {
+            return;
+        }
+        if (destinations.unsealedUrl(sink).all().isEmpty()) {
+            sealed.put(sink.name(), sink.revision());
+            return;
+        }
+        begin(
+                sink.group(),
+                () -> service.write(sink.name(), now -> {
+                    StoredForm.Write write = destinations.form(now.type()).change(now, destinations.unsealedUrl(now));
+                    return new GroupWriter.Edit(SinkService.NO_CHANGE.withSettings(write.fields()), write.parts());
+                }));
     }
 
     /** Begins what the sink lacks, and returns whether it may run. */

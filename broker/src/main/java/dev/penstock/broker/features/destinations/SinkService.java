@@ -11,6 +11,7 @@ import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
+import dev.penstock.base.secrets.FormerSecrets.By;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.settings.RemovalField;
@@ -255,6 +256,11 @@ public final class SinkService {
      * repaired the sink, the messages that wait for a retry are sent at once.
      */
     public CompletableFuture<Long> update(String name, Change change) {
+        return update(name, change, By.COMMAND);
+    }
+
+    /** @param by is recorded for the secrets that the change replaces */
+    public CompletableFuture<Long> update(String name, Change change, By by) {
         AtomicBoolean mayRepair = new AtomicBoolean();
         return write(name, change.groupId, sink -> {
                     SettingValues values =
@@ -262,8 +268,9 @@ public final class SinkService {
                     StoredForm.Write write = destinations.form(sink.type()).change(sink, values);
                     warnings.remove(change.groupId);
                     mayRepair.set(write.mayRepair() || !change.group.settings().isEmpty());
-                    GroupChange all =
-                            change.group.withSettings(change.group.settings().followedBy(write.fields()));
+                    GroupChange all = change.group.withSettings(change.group
+                            .settings()
+                            .followedBy(new Rotations(destinations).recordedWith(write.fields(), sink, values, by)));
                     GroupConfig after = all.applyTo(sink.group().config());
                     return new GroupWriter.Edit(
                             keepsRows(after) == keepsRows(sink.group().config())
@@ -314,6 +321,11 @@ public final class SinkService {
                 .with(EndpointSettings.SECRET, secret.reveal())
                 .with(EndpointSettings.OVERLAP, overlapMillis);
         return update(name, new Change(webhook.group().id(), NO_CHANGE, values));
+    }
+
+    /** Refuses the sink of a resource file if it has a secret that was rotated away. */
+    public void checkRotations(Wanted sink) {
+        find(sink.name).ifPresent(known -> new Rotations(destinations).check(known, sink.values));
     }
 
     /** Refuses a signing secret as an update of the webhook would. */

@@ -84,6 +84,7 @@ public final class StoredSinks implements SinkCatalog {
         Set<String> names = names(sinks, sink -> true);
         opened.keySet().retainAll(names);
         preparations.retain(names);
+        sinks.forEach(preparations::sealUrl);
         revivals.look(sinks, wallClock.millis());
         activities.entrySet().removeIf(one -> !names.contains(one.getKey()) && !one.getValue().hangs);
         names(sinks, sink -> sink.group().paused())

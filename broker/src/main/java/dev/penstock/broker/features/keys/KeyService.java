@@ -6,11 +6,15 @@ import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.secrets.FormerSecrets;
+import dev.penstock.base.secrets.FormerSecrets.By;
+import dev.penstock.base.secrets.KeySecret;
 import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ApiKeyState;
+import dev.penstock.storage.model.Feature;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -34,6 +38,7 @@ public final class KeyService {
     private static final int SECRET_BYTES = 32;
 
     private static final int ID_BYTES = 9;
+    private static final String SECRET = "secret";
 
     /**
      * New secret, returned only once.
@@ -81,7 +86,7 @@ public final class KeyService {
                 throw new Refused(
                         ErrorCode.KEY_EXISTS, "expected an id that no key has, but '" + chosen + "' is configured");
             }
-            return issue(chosen, KeyCommand.PutKey.NEW, scopes, 0);
+            return issue(chosen, KeyCommand.PutKey.NEW, FormerSecrets.NONE, scopes, 0);
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
@@ -93,24 +98,38 @@ public final class KeyService {
             refuseConfigured(id);
             ApiKeyState key = find(id).orElse(null);
             if (key == null) {
-                return store(id, KeyCommand.PutKey.NEW, secret, scopes, 0);
+                return store(id, KeyCommand.PutKey.NEW, new KeySecret(secret, FormerSecrets.NONE), scopes, 0);
             }
-            requireKeptOverlap(id, secret);
+            checkSecret(id, secret);
             return isSecret(id, key.secret(), secret)
                     ? store(id, key.revision(), secret, key.secret(), scopes, 0)
-                    : store(id, key.revision(), secret, scopes, DEFAULT_OVERLAP_MILLIS);
+                    : store(
+                            id,
+                            key.revision(),
+                            new KeySecret(secret, replacing(key, By.FILE)),
+                            scopes,
+                            DEFAULT_OVERLAP_MILLIS);
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
     }
 
-    /** Throws {@link Refused} if {@link #put} would end a secret that is still valid. A return to the previous secret ends none. */
-    public void requireKeptOverlap(String id, String secret) {
+    /** Throws {@link Refused} if {@link #put} would bring back a secret that was rotated away, or end one that is still valid. */
+    public void checkSecret(String id, String secret) {
         ApiKeyState key = find(id).orElse(null);
-        if (key == null || listed(key).previousMillis() == 0 || isSecret(id, key.previousSecret(), secret)) {
+        if (key == null || isSecret(id, key.secret(), secret)) {
             return;
         }
-        if (!isSecret(id, key.secret(), secret)) {
+        boolean overlaps = listed(key).previousMillis() > 0;
+        boolean isValid = overlaps && isSecret(id, key.previousSecret(), secret);
+        if (former(key).forbids(SECRET, secret, !isValid)) {
+            throw new Refused(
+                    ErrorCode.KEY_CHANGED,
+                    "give the file the present secret of the key '" + id
+                            + "', or take 'secret' out of it, which keeps the present one."
+                            + " The file has a secret that was rotated away");
+        }
+        if (overlaps && !isValid) {
             throw new Refused(
                     ErrorCode.KEY_CHANGED,
                     "this change would end the old secret of the key '" + id
@@ -120,7 +139,26 @@ public final class KeyService {
     }
 
     private boolean isSecret(String id, byte[] stored, String secret) {
-        return masterKey.flatMap(master -> master.decrypt(id, stored)).equals(Optional.of(secret));
+        return open(id, stored).map(KeySecret::secret).equals(Optional.of(secret));
+    }
+
+    private Optional<KeySecret> open(String id, byte[] stored) {
+        return masterKey.flatMap(master -> KeySecret.open(master, id, stored));
+    }
+
+    private FormerSecrets former(ApiKeyState key) {
+        return open(key.id(), key.secret())
+                .map(KeySecret::former)
+                .orElse(FormerSecrets.NONE)
+                .withPrevious(SECRET, open(key.id(), key.previousSecret()).map(KeySecret::secret));
+    }
+
+    /** Returns the former secrets with the present one. During an upgrade there are none, because an older node would take them for a part of the secret. */
+    private FormerSecrets replacing(ApiKeyState key, By by) {
+        return open(key.id(), key.secret())
+                .filter(present -> state.supports(Feature.SOURCE_DEFINITIONS))
+                .map(present -> former(key).plus(SECRET, present.secret(), by))
+                .orElse(FormerSecrets.NONE);
     }
 
     public boolean isConfigured(String id) {
@@ -145,7 +183,7 @@ public final class KeyService {
                                 + " If none does, run `penstock keys revoke " + id
                                 + " --previous` first. If you have lost the new secret, create another key, and give it to the programs before the overlap ends");
             }
-            return issue(id, key.revision(), key.scopes(), overlapMillis);
+            return issue(id, key.revision(), replacing(key, By.COMMAND), key.scopes(), overlapMillis);
         } catch (Refused refused) {
             return CompletableFuture.failedFuture(refused);
         }
@@ -181,16 +219,17 @@ public final class KeyService {
         return new Listed(key, left);
     }
 
-    private CompletableFuture<Issued> issue(String id, long revision, List<String> scopes, long overlapMillis) {
+    private CompletableFuture<Issued> issue(
+            String id, long revision, FormerSecrets former, List<String> scopes, long overlapMillis) {
         byte[] drawn = new byte[SECRET_BYTES];
         random.nextBytes(drawn);
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(drawn);
-        return store(id, revision, secret, scopes, overlapMillis);
+        return store(id, revision, new KeySecret(secret, former), scopes, overlapMillis);
     }
 
     private CompletableFuture<Issued> store(
-            String id, long revision, String secret, List<String> scopes, long overlapMillis) {
-        return store(id, revision, secret, usableMasterKey().encrypt(id, secret, random), scopes, overlapMillis);
+            String id, long revision, KeySecret secret, List<String> scopes, long overlapMillis) {
+        return store(id, revision, secret.secret(), secret.seal(usableMasterKey(), id, random), scopes, overlapMillis);
     }
 
     private CompletableFuture<Issued> store(

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.auth;
 
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.secrets.KeySecret;
 import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.ApplyResult;
@@ -208,11 +209,14 @@ public final class KeyRing {
     }
 
     private Optional<Kept> open(ApiKeyState key) {
-        return masterKey.flatMap(master -> master.decrypt(key.id(), key.secret())
+        return masterKey.flatMap(master -> KeySecret.open(master, key.id(), key.secret())
+                .map(KeySecret::secret)
                 .map(secret -> {
                     List<String> secrets = new ArrayList<>(2);
                     secrets.add(secret);
-                    master.decrypt(key.id(), key.previousSecret()).ifPresent(secrets::add);
+                    KeySecret.open(master, key.id(), key.previousSecret())
+                            .map(KeySecret::secret)
+                            .ifPresent(secrets::add);
                     return new Kept(new Known(key.id(), key.scopes(), secrets), 1, key.previousUntilMillis());
                 }));
     }

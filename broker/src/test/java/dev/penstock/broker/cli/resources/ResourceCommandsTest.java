@@ -235,6 +235,82 @@ class ResourceCommandsTest {
     }
 
     @Test
+    void shouldNotBringBackTheSecretOfAKeyThatWasRotatedAway() throws IOException {
+        String file = KEY.formatted("monitor");
+        cluster.apply(file);
+
+        for (String overlap : List.of("1h", "0")) {
+            assertThat(cluster.run("keys", "rotate", "app", "--overlap", overlap, "--yes")
+                            .exitCode())
+                    .isZero();
+
+            assertThat(cluster.with(file, "apply").err()).as(overlap).containsIgnoringWhitespaces("was rotated away");
+        }
+
+        assertThat(cluster.status("GET", "/v1/groups", "Bearer app." + SECRET, ""))
+                .isEqualTo(401);
+        cluster.assertUnchangedBy("keys: [{id: app, scopes: [monitor]}]");
+    }
+
+    @Test
+    void shouldLetAFileReturnToItsFormerSecretOfAKeyOnlyDuringTheOverlap() throws IOException {
+        for (String suffix : List.of("", "-2", "")) {
+            cluster.environment.put("APP", SECRET + suffix);
+            cluster.apply(KEY.formatted("monitor"));
+        }
+        assertThat(cluster.run("keys", "revoke", "app", "--previous", "--yes").exitCode())
+                .isZero();
+
+        cluster.environment.put("APP", SECRET + "-2");
+
+        assertThat(cluster.with(KEY.formatted("monitor"), "apply").err())
+                .containsIgnoringWhitespaces("was rotated away");
+    }
+
+    @Test
+    void shouldNotBringBackASigningSecretThatWasRotatedAway() throws IOException {
+        String file = "webhooks: [{name: h, url: 'http://127.0.0.1:1/hook', secret: {env: HOOK}}]";
+        cluster.environment.put("HOOK", "whsec_" + "1".repeat(32));
+        cluster.apply(file);
+
+        String rotation = "{\"secret\":\"whsec_" + "2".repeat(32) + "\"}";
+        assertThat(cluster.status("PATCH", "/v1/sinks/h", TestNode.ADMIN, rotation))
+                .isEqualTo(200);
+
+        assertThat(cluster.with(file, "apply").err()).containsIgnoringWhitespaces("was rotated away");
+
+        assertThat(cluster.with(file.replace("name: h", "name: h, ordering: none"), "apply", "--allow-replace")
+                        .err())
+                .containsIgnoringWhitespaces("was rotated away");
+        assertThat(cluster.run("sinks", "update", "h", "--secret-env", "HOOK").exitCode())
+                .isZero();
+        cluster.assertUnchangedBy(file);
+    }
+
+    @Test
+    void shouldLetAFileUndoOnlyItsOwnChangeOfAHeaderOrAPassword() throws IOException {
+        String file = """
+                webhooks: [{name: h, url: 'http://127.0.0.1:1/', headers: {authorization: {env: APP}}}]
+                sinks: [{name: s, type: meilisearch, mirror: true, endpoint: 'http://127.0.0.1:1', api_key: {env: APP}}]
+                """;
+        for (String suffix : List.of("", "-2", "-3", "")) {
+            cluster.environment.put("APP", SECRET + suffix);
+            cluster.apply(file);
+        }
+
+        assertThat(cluster.status("PATCH", "/v1/sinks/h", TestNode.ADMIN, "{\"headers\":{\"authorization\":\"new\"}}"))
+                .isEqualTo(200);
+        assertThat(cluster.status("PATCH", "/v1/sinks/s", TestNode.ADMIN, "{\"api_key\":\"new\"}"))
+                .isEqualTo(200);
+
+        assertThat(cluster.with(file, "apply").err())
+                .contains("'headers.authorization'", "'api_key'")
+                .doesNotContain(SECRET);
+        cluster.environment.put("APP", "new");
+        cluster.assertUnchangedBy(file);
+    }
+
+    @Test
     void shouldExportAnOlderConsumerWithABodySoThatItsCopyGetsAllActions() throws IOException {
         TaggedFields body = TaggedFields.NONE.with(
                 GroupConfig.TRANSFORM_TAG, "{\"body\":\"record\"}".getBytes(StandardCharsets.UTF_8));

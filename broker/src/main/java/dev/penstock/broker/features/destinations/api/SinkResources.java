@@ -7,6 +7,7 @@ import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
+import dev.penstock.base.secrets.FormerSecrets;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.settings.ValueType;
@@ -168,6 +169,7 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
             return;
         }
         sinks.check(sink);
+        sinks.checkRotations(sink);
         if (kind == Kind.WEBHOOK && !change.creates() && change.patch().hasNonNull("secret")) {
             checks.attempt("secret", () -> sinks.checkSecret(resource.name(), resource.text("secret")));
         }
@@ -224,7 +226,7 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
                 change.replacing(secret).keySet().forEach(name -> parts.putIfAbsent(name, parts.nullNode()));
             }
         }
-        sinks.update(sink.name(), requests().change(patch, sinks.named(sink.name())))
+        sinks.update(sink.name(), requests().change(patch, sinks.named(sink.name())), FormerSecrets.By.FILE)
                 .join();
     }
 

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.keys.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.secrets.KeySecret;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
@@ -41,7 +42,11 @@ public record KeyResources(KeyService keys, StoredValues values) implements Reso
     private ObjectNode members(ApiKeyState key) {
         ObjectNode members = Member.object().put("id", key.id());
         members.set("scopes", Member.array(new TreeSet<>(key.scopes())));
-        values.putSecret(members, "secret", key.secret(), (master, stored) -> master.decrypt(key.id(), stored));
+        values.putSecret(
+                members,
+                "secret",
+                key.secret(),
+                (master, stored) -> KeySecret.open(master, key.id(), stored).map(KeySecret::secret));
         return members;
     }
 
@@ -55,7 +60,7 @@ public record KeyResources(KeyService keys, StoredValues values) implements Reso
                                 known.key().revoked() && known.key().id().equals(key.name())),
                 "id",
                 "the key with this id is revoked; choose another id");
-        checks.attempt("", () -> keys.requireKeptOverlap(key.name(), key.text("secret")));
+        checks.attempt("", () -> keys.checkSecret(key.name(), key.text("secret")));
     }
 
     @Override

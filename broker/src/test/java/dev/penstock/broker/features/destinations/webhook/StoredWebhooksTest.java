@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 class StoredWebhooksTest {
 
-    private static final Map<String, ?> SETTINGS = Map.of("url", "https://example.com/hook");
+    private static final Map<String, ?> SETTINGS = Map.of("url", "https://example.com/");
 
     private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);

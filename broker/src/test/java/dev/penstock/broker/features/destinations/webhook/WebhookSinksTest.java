@@ -192,10 +192,15 @@ class WebhookSinksTest {
         assertThat(changed.stored.active(true)).isEmpty();
         logger.detachAppender(logged);
         assertThat(logged.list).hasSize(1);
-        assertThat(changed.status("hook").fault().whole()).contains("headers", "signing secret", "cluster.master_key");
+        assertThat(changed.status("hook").fault().whole())
+                .contains("'url'", "headers", "signing secret", "cluster.master_key");
         changed.rotate("hook", 60_000);
-        Map<String, ?> headers = Map.of("headers", Map.of("authorization", "Bearer t0ken"));
-        changed.update("hook", headers).join();
+        changed.update("hook", Map.of("headers", Map.of("authorization", "Bearer t0ken")))
+                .join();
+        assertThat(changed.stored.active(true))
+                .as("nothing goes to the origin alone")
+                .isEmpty();
+        changed.update("hook", Map.of("url", "https://example.com/hook")).join();
         assertThat(changed.stored.active(true)).hasSize(1);
         changed.test("hook").join();
         assertThat(next().headers()).containsKey("authorization");

@@ -212,7 +212,7 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         SearchHttp requests = http(config, ports);
         Lock writes = ports.writes().of(config.name());
         return new Destination(
-                        origin + endpoint.getRawPath(),
+                        origin,
                         config.limits(BATCH_BYTES, 1, true),
                         () -> engine.sink(settings, requests.holding(writes), ports.confirmLeader(), System::nanoTime))
                 .withCopy(() -> engine.copy(settings, requests, writes))

@@ -7,6 +7,7 @@ import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.TaggedFields;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
@@ -22,8 +23,15 @@ public record DestinationId(long server, long place, long content) {
 
     private static final Pattern LOGIN_AND_PARAMETERS = Pattern.compile("(?<=://)[^/?]*@|(?<!/)/*+(\\?.*)?$");
 
+    /** The field that has the digests among settings which lack the secret part of their URL. No type may have this tag. */
+    public static final int TAG = 59;
+
     /** @param settings the stored settings of the type; a webhook has none */
     public static DestinationId of(SinkType type, TaggedFields settings) {
+        if (settings.has(TAG)) {
+            ByteBuffer stored = ByteBuffer.wrap(settings.get(TAG));
+            return new DestinationId(stored.getLong(), stored.getLong(), stored.getLong());
+        }
         TaggedFields server = TaggedFields.NONE;
         TaggedFields place = TaggedFields.NONE;
         TaggedFields harmless = TaggedFields.NONE;
@@ -40,6 +48,17 @@ public record DestinationId(long server, long place, long content) {
                 digest(TaggedFields.NONE.changedBy(server)),
                 digest(server.changedBy(place)),
                 digest(settings.changedBy(harmless)));
+    }
+
+    /** Returns the change of the settings after which {@link #of} returns these digests. */
+    public TaggedFields stored() {
+        return TaggedFields.NONE.with(
+                TAG,
+                ByteBuffer.allocate(3 * Long.BYTES)
+                        .putLong(server)
+                        .putLong(place)
+                        .putLong(content)
+                        .array());
     }
 
     private static byte[] address(byte[] json) {

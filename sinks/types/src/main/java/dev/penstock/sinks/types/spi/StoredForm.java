@@ -28,6 +28,9 @@ public interface StoredForm {
     /** Returns a value with its secret in plain text, and refuses one that another master key has encrypted. */
     Optional<JsonNode> read(StoredSink sink, Setting<?> setting);
 
+    /** Returns a URL as it is stored without encryption, which is only its origin if the rest is a secret. */
+    Optional<JsonNode> readUnsealed(StoredSink sink, Setting<?> url);
+
     /** @param known the sink that has this name already */
     Write create(SinkType type, SinkConfig sink, Optional<StoredSink> known);
 

@@ -20,10 +20,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.settings.SecretUrl;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.settings.SettingCodec;
+import dev.penstock.sinks.types.settings.SealedFields;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredForm;
@@ -67,7 +69,12 @@ public final class EndpointRow implements StoredForm {
         Webhook row = sink.row().orElseThrow().effective();
         WebhookTransport transport = sink.row().orElseThrow().transport();
         return switch (setting.name()) {
-            case "url" -> json(URL, row.url());
+            case "url" ->
+                json(
+                        URL,
+                        SealedFields.of(codec, name, sink.group().config().settings())
+                                .url(URL)
+                                .orElse(row.url()));
             case "method" -> json(METHOD, row.method().name());
             case "format" -> json(FORMAT, row.format().name().toLowerCase(Locale.ROOT));
             case "timeout" -> json(TIMEOUT, row.timeoutMillis());
@@ -88,6 +95,11 @@ public final class EndpointRow implements StoredForm {
                         GroupSettings.owner(name),
                         sink.group().config().settings());
         };
+    }
+
+    @Override
+    public Optional<JsonNode> readUnsealed(StoredSink sink, Setting<?> url) {
+        return json(URL, sink.row().orElseThrow().webhook().url());
     }
 
     private static <T> Optional<JsonNode> json(Setting<T> setting, T value) {
@@ -117,10 +129,15 @@ public final class EndpointRow implements StoredForm {
 
     private Write write(String name, WebhookState before, TaggedFields stored, SettingValues given) {
         Webhook.Builder row = before.webhook().change();
-        Optional<String> newUrl =
-                given.get(URL).filter(url -> !url.equals(before.webhook().url()));
+        SealedFields known = SealedFields.of(codec, name, stored);
+        SealedFields sealed = given.get(URL).map(known::withUrl).orElse(known);
+        given.get(URL).ifPresent(url -> row.url(sealed.hasUrl() ? SecretUrl.origin(url) : url));
+        Optional<String> newUrl = given.get(URL)
+                .filter(url -> known.hasUrl()
+                        ? !known.hasUrl(url)
+                        : !url.equals(before.webhook().url()));
         // An endpoint at another URL has all the time to recover.
-        newUrl.ifPresent(url -> row.url(url).failingSinceWallMillis(0));
+        newUrl.ifPresent(url -> row.failingSinceWallMillis(0));
         changed(given, METHOD).map(Webhook.Method::valueOf).ifPresent(row::method);
         changed(given, FORMAT).ifPresent(word -> row.format(Webhook.Format.valueOf(word.toUpperCase(Locale.ROOT))));
         changed(given, TIMEOUT).ifPresent(millis -> row.timeoutMillis(Math.min(millis, Webhook.MAX_TIMEOUT_MILLIS)));
@@ -145,7 +162,10 @@ public final class EndpointRow implements StoredForm {
         TaggedFields fields = codec.change(given, GroupSettings.owner(name), stored);
         GroupParts parts =
                 GroupParts.ofWebhook(before.revision(), row.build(), transport(name, before.transport(), given));
-        return new Write(fields, parts, newUrl.isPresent() || !fields.isEmpty());
+        return new Write(
+                fields.followedBy(sealed.stored().differingFrom(stored)),
+                parts,
+                newUrl.isPresent() || !fields.isEmpty());
     }
 
     /** A return to the previous secret ends none, and one that cannot be decrypted signs nothing. */

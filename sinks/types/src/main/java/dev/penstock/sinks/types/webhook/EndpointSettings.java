@@ -165,11 +165,11 @@ public final class EndpointSettings {
             .byDefault(TimeUnit.HOURS.toMillis(24))
             .safe();
 
-    static final Setting<String> PREVIOUS_SECRET = inRow(
+    public static final Setting<String> PREVIOUS_SECRET = inRow(
                     "previous_secret", SECRET.type(), "The secret from before the last rotation.")
             .secret();
 
-    static final Setting<Long> PREVIOUS_UNTIL = inRow(
+    public static final Setting<Long> PREVIOUS_UNTIL = inRow(
                     "previous_until",
                     ValueType.json("type: integer", (value, name) -> value.longValue(), LongNode::valueOf),
                     "The wall-clock time until which that secret signs too.")
