@@ -361,7 +361,7 @@ public final class Capture {
         missed.retainAll(tables.stream().map(Table::quoted).collect(Collectors.toSet()));
         for (Table table : tables) {
             if (table.published() && missed.contains(table.quoted())) {
-                sources.backfill(choices.stream(), table.quoted(), null, null);
+                sources.backfillShared(choices.stream(), table.quoted(), null, null);
                 missed.remove(table.quoted());
                 say.accept("note: " + table.name()
                         + " got rows before it was captured, so these arrive with the action read");
