@@ -15,22 +15,30 @@ public final class MessageVerdicts {
     private static final FilterResult SEND = new FilterResult(Verdict.MATCHES, "", 0);
     private static final FilterResult DISCARD = new FilterResult(Verdict.DOES_NOT_MATCH, "", 0);
 
+    private static final FilterResult FOREIGN = new FilterResult(
+            Verdict.FAILED, "the filter of another group has failed on the event, and that of this group does not select it", 0);
+
     private MessageVerdicts() {}
 
     /**
      * A message that has failed becomes a dead letter. Only a redriven one that the filter could not decide before may turn out not to
-     * match, and is then discarded. The filter does not apply to the dead letters of other groups.
+     * match, and is then discarded. The filter does not apply to the dead letters of other groups, unless their own filter has failed on them.
      */
     public static FilterResult of(MachineView view, GroupState group, GroupFilter filter, GroupEvent event) {
         DeadLetter letter = event.deadLetter().orElse(null);
         if (letter != null && view.deadLetters().isOfAnotherGroup(letter, group)) {
-            return SEND;
+            return letter.reason().equals(DeadLetter.FILTER_FAILED) ? ofUndecided(filter, event) : SEND;
         }
         if (letter != null && letter.reason().equals(DeadLetter.FILTER_FAILED) && excludes(filter, event)) {
             return DISCARD;
         }
         FilterResult result = filter.evaluate(event.batch(), event.index());
         return result.verdict() == Verdict.FAILED ? result : SEND;
+    }
+
+    /** No filter has selected such an event yet, so it goes only to a group that could have read it from the stream. */
+    private static FilterResult ofUndecided(GroupFilter filter, GroupEvent event) {
+        return excludes(filter, event) ? FOREIGN : filter.evaluate(event.batch(), event.index());
     }
 
     /** It asks the expression itself, because the filter also selects a row that has left it, and a dead letter is sent as it is. */

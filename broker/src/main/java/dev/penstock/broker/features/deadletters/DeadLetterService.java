@@ -61,11 +61,12 @@ public final class DeadLetterService {
      * @param limit 1 to {@link #MAX_LISTED}
      * @param events with their JSON
      * @param newestFirst by falling numbers
+     * @param undecided also with the JSON of events on which the filter has failed, which may be rows of others
      */
-    public record Query(String group, long from, int limit, boolean events, boolean newestFirst) {
+    public record Query(String group, long from, int limit, boolean events, boolean newestFirst, boolean undecided) {
 
         public Query(String group, long from, int limit, boolean events) {
-            this(group, from, limit, events, false);
+            this(group, from, limit, events, false, false);
         }
     }
 
@@ -183,8 +184,8 @@ public final class DeadLetterService {
                     return new Page(view.appliedIndex(), listed, OptionalLong.of(deadLetter.number()));
                 }
                 GroupEvent event = event(view, deadLetter);
-                RenderedEvent rendered =
-                        query.events() ? renderer.renderOrMetadata(event) : EventRenderer.metadata(event);
+                boolean isShown = query.undecided() || !deadLetter.reason().equals(DeadLetter.FILTER_FAILED);
+                RenderedEvent rendered = query.events() && isShown ? renderer.renderOrMetadata(event) : EventRenderer.metadata(event);
                 Listed one = new Listed(deadLetter, rendered, view.deadLetters().lastError(deadLetter));
                 looked++;
                 if (!wanted.test(one)) {

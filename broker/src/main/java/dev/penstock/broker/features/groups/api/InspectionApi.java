@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups.api;
 
+import dev.penstock.broker.http.auth.Scope;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_GROUP;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -62,7 +63,7 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
 
             @Default("100") @As(Codecs.Limit.class) int limit,
 
-            @Doc("Includes the events, up to 4 MiB in all.") @Default("false")
+            @Doc("Includes the events, up to 4 MiB in all. Only the scope `admin` gets those that the filter does not select, or on which it fails.") @Default("false")
             boolean events,
 
             @JsonUnwrapped EventPreview preview) {}
@@ -126,24 +127,24 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
                 .returns(200, ParkedPage.class, "The state `parked` gives rows.")
                 .fails(UNKNOWN_GROUP)
                 .handleRaw(
-                        call -> readers.readEvents(() -> list(call.parameters()).toResponse()))
+                        call -> readers.readEvents(() -> list(call.parameters(), call.exchange().identity().may(Scope.ADMIN)).toResponse()))
                 .around(guard::aroundListing)
                 .onLeader(Repeat.SAFE);
     }
 
-    private Reply<?> list(MessagesQuery query) {
+    private Reply<?> list(MessagesQuery query, boolean isAdmin) {
         String state = query.state().orElse("");
         EventPreview preview = query.preview();
         if (state.equals("parked")) {
             return blocked(
                     groups.blocked(new GroupInspection.BlockedKeyQuery(
-                            query.group(), place(query.offset()), query.limit(), query.events())),
+                            query.group(), place(query.offset()), query.limit(), query.events(), isAdmin)),
                     preview);
         }
         long from = OffsetInput.parse(query.offset());
         if (state.equals("dead")) {
             Page dead = groups.deadLetters()
-                    .list(new DeadLetterService.Query(query.group(), from, query.limit(), query.events()));
+                    .list(new DeadLetterService.Query(query.group(), from, query.limit(), query.events(), false, isAdmin));
             List<DeadLetterApi.DeadLetter> shown = dead.deadLetters().stream()
                     .map(one -> DeadLetterApi.shown(one, preview))
                     .toList();
@@ -154,7 +155,7 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
                 .filter(one -> ListedMessage.word(one).equals(state))
                 .findFirst();
         return messages(
-                groups.messages(new GroupInspection.Query(query.group(), only, from, query.limit(), query.events())),
+                groups.messages(new GroupInspection.Query(query.group(), only, from, query.limit(), query.events(), isAdmin)),
                 preview);
     }
 

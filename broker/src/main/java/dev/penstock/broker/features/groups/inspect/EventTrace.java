@@ -299,7 +299,7 @@ public final class EventTrace {
                     row,
                     log.shown(row.offset()),
                     remaining,
-                    log.event(row.offset(), false),
+                    log.metadata(row.offset()),
                     log.lastError(row),
                     log.isReplay(row));
         }

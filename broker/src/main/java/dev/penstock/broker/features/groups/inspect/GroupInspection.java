@@ -41,8 +41,13 @@ public final class GroupInspection {
      * @param from the first offset wanted
      * @param limit 1 to {@link #MAX_ITEMS}
      * @param events with their JSON
+     * @param unselected also with the JSON of events that the filter is not known to select, which may be rows of others
      */
-    public record Query(String group, Optional<UnsettledMessage.State> state, long from, int limit, boolean events) {}
+    public record Query(String group, Optional<UnsettledMessage.State> state, long from, int limit, boolean events, boolean unselected) {
+        public Query(String group, Optional<UnsettledMessage.State> state, long from, int limit, boolean events) {
+            this(group, state, from, limit, events, false);
+        }
+    }
 
     /**
      * @param offset of the message as clients know it
@@ -80,8 +85,15 @@ public final class GroupInspection {
         }
     }
 
-    /** @param events with the JSON of the first event that waits */
-    public record BlockedKeyQuery(String group, Place from, int limit, boolean events) {}
+    /**
+     * @param events with the JSON of the first event that waits
+     * @param unselected as in a {@link Query}
+     */
+    public record BlockedKeyQuery(String group, Place from, int limit, boolean events, boolean unselected) {
+        public BlockedKeyQuery(String group, Place from, int limit, boolean events) {
+            this(group, from, limit, events, false);
+        }
+    }
 
     /**
      * @param blocked in a group that hides columns, with a number in place of the hash of its key
@@ -128,7 +140,7 @@ public final class GroupInspection {
             OptionalLong next = rows.next();
             long bytes = 0;
             for (UnsettledMessage row : rows.found()) {
-                Optional<RenderedEvent> event = log.event(row.offset(), query.events());
+                Optional<RenderedEvent> event = log.event(row.offset(), query.events(), query.unselected());
                 bytes += event.map(RenderedEvent::bytes).orElse(0L);
                 if (!messages.isEmpty() && (bytes > ResponseMemory.MAX_EVENT_BYTES || log.isTimeOver())) {
                     next = OptionalLong.of(row.offset());
@@ -167,7 +179,7 @@ public final class GroupInspection {
                     continue;
                 }
                 Optional<RenderedEvent> first = reasons.isKeyOf(blocked.key(), blocked.offset())
-                        ? log.event(blocked.offset(), query.events())
+                        ? log.event(blocked.offset(), query.events(), query.unselected())
                         : Optional.empty();
                 bytes += first.map(RenderedEvent::bytes).orElse(0L);
                 if (keys.size() == query.limit() || (!keys.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES)) {
@@ -194,7 +206,7 @@ public final class GroupInspection {
                         message,
                         log.shown(message.offset()),
                         remaining(message),
-                        log.event(message.offset(), false),
+                        log.metadata(message.offset()),
                         log.lastError(message),
                         log.isReplay(message)));
         BlockedKey shown = new BlockedKey(place.key(), place.offset(), blocked.subject());

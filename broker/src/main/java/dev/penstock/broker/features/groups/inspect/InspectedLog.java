@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.groups.inspect;
 
+import dev.penstock.expressions.FilterResult;
+import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.planning.BatchCache;
@@ -41,6 +43,7 @@ final class InspectedLog {
     private final BatchCache batches;
     private final EventOrders orders;
     private final TimeLimit time;
+    private final CompiledFilters filters = new CompiledFilters();
     private @Nullable LogBatch last;
     private long[] lastSubjects = new long[0];
 
@@ -109,13 +112,33 @@ final class InspectedLog {
         }
     }
 
-    /** The event of a message of the group. Empty if it is not stored any more. */
-    Optional<RenderedEvent> event(long offset, boolean withJson) {
+    /** Returns the event of a message without its JSON, or nothing if it is not stored any more. */
+    Optional<RenderedEvent> metadata(long offset) {
+        return event(offset, false, false);
+    }
+
+    /**
+     * Returns the event of a message of the group, or nothing if it is not stored any more.
+     *
+     * @param unselected whether an event has its JSON even if the filter is not known to select it
+     */
+    Optional<RenderedEvent> event(long offset, boolean withJson, boolean unselected) {
         Optional<GroupEvent> event = RedrivenOffset.isAboveLog(offset)
                 ? batches.event(view, group, offset)
                 : batchAt(offset)
                         .map(batch -> new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
-        return event.map(found -> withJson ? renderer.renderOrMetadata(found) : EventRenderer.metadata(found));
+        return event.map(found -> withJson && (unselected || isSelected(found))
+                ? renderer.renderOrMetadata(found)
+                : EventRenderer.metadata(found));
+    }
+
+    /** An event on which the filter fails is a message until it has become a dead letter. */
+    private boolean isSelected(GroupEvent event) {
+        return event.deadLetter()
+                .map(letter -> !letter.reason().equals(DeadLetter.FILTER_FAILED))
+                .orElseGet(() -> filters.of(group)
+                        .filter(filter -> filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
+                        .isPresent());
     }
 
     /** The keys under which an ordered group orders the event. */
