@@ -201,7 +201,16 @@ export class PenstockClient<T extends object = Record<string, Row>> {
     /** A token with which a browser can follow a stream, as far as the filter selects it and the transform shows it. The filter must name tables. */
     createStreamToken(
         stream: string,
-        options: {expires_in?: Duration; filter?: Filter; transform?: Transform; accept?: readonly Risk[]} = {},
+        options: {
+            expires_in?: Duration;
+            filter?: Filter;
+            transform?: Transform;
+            /** The first event that it shows. By default it begins at its creation, or where the page's earlier token began. */
+            start?: 'earliest' | 'latest' | {at: string} | {after: string} | {time: string};
+            /** With false, a row that enters the filter comes with all its old values. */
+            hide_unmatched?: boolean;
+            accept?: readonly Risk[];
+        } = {},
     ): Promise<StreamToken> {
         return this.#json({method: 'POST', path: `/v1/streams/${encodeURIComponent(stream)}/tokens`, body: options});
     }

@@ -50,6 +50,8 @@ export interface Metadata {
     xid: number | null;
     unparsed?: string[];
     changes_omitted?: string[];
+    /** The changed columns whose old values are not in `changes`, because the filter did not select the old row. */
+    changes_withheld?: string[];
     /** The values that are not in `record` or `changes` because the event would exceed 16 MiB, with their sizes in bytes. */
     omitted?: {record: Record<string, number>; changes: Record<string, number>};
     /** The columns of `unchanged` whose values the source could not read. */

@@ -37,6 +37,8 @@ export interface GroupSettings {
     transform?: Transform;
     /** Delivers a delete for a row that leaves the filter or is deleted. */
     remove_unmatched?: boolean;
+    /** With false, a row that enters the filter comes with all its old values. */
+    hide_unmatched?: boolean;
     /** The risks to run on purpose. */
     accept?: readonly Risk[];
     visibility_timeout?: Duration;

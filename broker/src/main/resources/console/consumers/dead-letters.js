@@ -27,13 +27,16 @@ import {buttonsForMany, buttonsForOne} from './redrive.js';
 const MAX_MATCHES = 1000;
 
 /** @param {string} group @param {Api.DeadLetter} letter @param {Child} save */
-function contents(group, {event: message}, save) {
+function contents(group, {event: message, reason}, save) {
     const event = nativeEvent(message);
     if (event) {
         return [cutNotice(event, save), record(event, differencesOf(event))];
     }
     if (message !== undefined) {
         return [Code({label: 'Message', text: stringify(message, '  ')}), h('div.actions', save)];
+    }
+    if (reason === 'filter_failed' && !allows(me().scopes, 'admin')) {
+        return muted('Only an administrator sees this event, because the filter could not decide whether it is for this group.');
     }
     return muted(allows(me().scopes, 'consume', group)
         ? 'There is no message to show, because the transform fails on this event.' : 'Your key cannot see the contents of rows.');

@@ -78,6 +78,7 @@ export function settingsCard(group, actions) {
         can(group, 'rows') && ['Gets', group.mode === 'rows' ? 'the newest version of each row, and no deletes' : 'every change'],
         group.accept?.length ? ['Accepted risks', group.accept.join(', ')] : false,
         group.remove_unmatched !== undefined && ['Rows that stop matching', group.remove_unmatched ? 'are deleted' : 'stay'],
+        group.hide_unmatched !== undefined && ['Old values of rows that begin to match', group.hide_unmatched ? 'are hidden' : 'are shown'],
         ['Order', group.ordering === 'key' ? `in order for each ${group.queue ? 'message group' : 'row'}` : 'any order'],
         group.delivery === 'pull' && ['Visibility timeout', duration(group.visibility_timeout)],
         group.delay !== undefined && ['Delay', duration(group.delay)],

@@ -35,7 +35,8 @@ export const differencesOf = (event) =>
 export function comparison(event, version) {
     const own = differencesOf(event);
     /** @type {Api.Difference[]} */
-    const omitted = event.metadata.changes_omitted?.map((column) => ({column, new: event.record?.[column] ?? null})) ?? [];
+    const omitted = [...event.metadata.changes_omitted ?? [], ...event.metadata.changes_withheld ?? []]
+        .map((column) => ({column, new: event.record?.[column] ?? null}));
     // The event of a page is cut later than that of the history, so its values win.
     const differences = [...new Map([...version?.differences ?? [], ...omitted, ...own].map((one) => [one.column, one])).values()];
     const isWhole = (version?.compared_with ?? 'nothing') !== 'nothing' || (event.metadata.key === null && own.length > 0);

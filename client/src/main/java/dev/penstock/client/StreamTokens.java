@@ -35,7 +35,8 @@ public final class StreamTokens {
     /**
      * Makes a token that shows the events which the filter selects, as the transform leaves them.
      *
-     * @param filter tables, actions, filter expression and accepted risks; other settings are ignored. It must name tables, and {@code *.*} grants all
+     * @param filter tables, actions, filter expression, accepted risks, {@code hide_unmatched} and the start, without which the token begins at its
+     *     creation; other settings are ignored. It must name tables, and {@code *.*} grants all
      * @param life at most a day
      */
     public Issued create(String stream, GroupSpec filter, Transform transform, Duration life) {
@@ -44,6 +45,11 @@ public final class StreamTokens {
         body.put("filter", filter.filter());
         if (filter.toJson().get("accept") instanceof List<?> risks) {
             body.put("accept", risks);
+        }
+        for (String member : List.of("start", "hide_unmatched")) {
+            if (filter.toJson().containsKey(member)) {
+                body.put(member, filter.toJson().get(member));
+            }
         }
         if (!transform.isNone()) {
             body.put("transform", transform);

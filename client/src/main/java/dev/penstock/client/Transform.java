@@ -61,7 +61,7 @@ public record Transform(@JsonValue ObjectNode json) {
         return changed(copy -> copy.put("body", expression).remove("format"));
     }
 
-    /** Shows or hides the context of transactions. By default a token hides it, and all other readers get it. */
+    /** Shows or hides the context of transactions. By default a token hides it, and so does a consumer that includes only some columns. */
     public Transform context(boolean shown) {
         return changed(copy -> copy.put("context", shown));
     }

@@ -28,6 +28,12 @@ public record EventAt(
         return new EventValues.Stored(this).stored(EventBatch.FRAGMENTS);
     }
 
+    /** Returns false only if the event names no changed column, as most updates do without REPLICA IDENTITY FULL. */
+    public boolean hasOldValues() {
+        return new EventValues.Stored(this).fragment(Fragment.CHANGES).length() > 0
+                || unparsed().length() > 0;
+    }
+
     /** Returns whether Postgres has sent the whole old row of this update, so that the event names all columns that have changed. */
     public boolean hasWholeOldRow() {
         return OldRow.stored(unparsed())

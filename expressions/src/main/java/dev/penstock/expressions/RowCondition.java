@@ -54,6 +54,12 @@ public final class RowCondition {
                     Stream.of(whole), ShapeEvaluation.operands(whole).stream().flatMap(Test::parts));
         }
 
+        boolean readsOldValues() {
+            return parts(expression)
+                    .anyMatch(
+                            part -> part instanceof Expression.Member member && member.fragment() == Fragment.CHANGES);
+        }
+
         /** A large value is never null, so a test for null does not need it. */
         boolean lacksInput(Predicate<String> isUnknown, Evaluation evaluation) {
             boolean testsNull = expression instanceof Expression.NullTest test
@@ -105,6 +111,23 @@ public final class RowCondition {
                             test -> test.ofChange || test.lacksInput(byWrittenName(event, row.isUnknown), evaluation))
                     .mayBeTrue();
         });
+    }
+
+    /** Returns true only if this update would surely pass with the given row in place of its own. Tests of old values read the update as it is. */
+    public boolean surelySelects(EventAt update, Row row) {
+        Evaluation ofUpdate = new Evaluation(update, members, slots);
+        Evaluation ofRow = assuming(update, Action.UPDATE, row);
+        try {
+            return Where.holds(expression, true, (part, wanted) -> {
+                Test test = Objects.requireNonNull(tests.get(part));
+                return test.readsOldValues()
+                        ? part.on(ofUpdate) == Value.Bool.of(wanted)
+                        : !test.lacksInput(byWrittenName(update, row.isUnknown), ofRow)
+                                && part.on(ofRow) == Value.Bool.of(wanted);
+            });
+        } catch (Steps.Exceeded exceeded) {
+            return false;
+        }
     }
 
     /** Returns whether a delete or a truncate with the context and the commit of the event could pass, for some row with these columns. */

@@ -128,6 +128,13 @@ public final class Where {
         };
     }
 
+    /** Returns the columns that it compares as a whole. Of the others, which it looks into, it names only a part. */
+    public Set<String> comparedColumns() {
+        Set<String> compared = new TreeSet<>(allColumns);
+        compared.removeAll(searchedColumns());
+        return compared;
+    }
+
     /** Returns the columns that it reads as documents, arrays or long texts. */
     public Set<String> searchedColumns() {
         return SearchedColumns.of(expression);
@@ -253,7 +260,7 @@ public final class Where {
     }
 
     /** Returns whether a condition has a truth, given which operands of its {@code and}, {@code or} and {@code not} have which. */
-    private static boolean holds(Expression condition, boolean wanted, BiPredicate<Expression, Boolean> ofTest) {
+    static boolean holds(Expression condition, boolean wanted, BiPredicate<Expression, Boolean> ofTest) {
         if (condition instanceof Expression.Not not) {
             return holds(not.of(), !wanted, ofTest);
         }

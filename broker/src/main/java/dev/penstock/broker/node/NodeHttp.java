@@ -190,7 +190,8 @@ final class NodeHttp implements AutoCloseable {
                 services.ports,
                 node -> Optional.ofNullable(network.peers().others().get(node)),
                 network.client());
-        LeaderWarnings warnings = new LeaderWarnings(services.backfills.filterCheck(), readers, cluster);
+        LeaderWarnings warnings =
+                new LeaderWarnings(services.backfills.filterCheck(), services.commits, readers, cluster);
         network.handlers().add(LeaderWarnings.PATH, warnings::respond);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(
                 new ApiRoutes.Ports(

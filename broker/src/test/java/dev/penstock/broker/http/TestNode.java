@@ -302,6 +302,7 @@ public final class TestNode implements AutoCloseable {
         StreamTokens tokens = new StreamTokens(CLUSTER_SECRET.getBytes(StandardCharsets.UTF_8), clock);
         LeaderWarnings warnings = new LeaderWarnings(
                 backfills.filterCheck(),
+                commits,
                 readers,
                 new LeaderCall.Ports(leader, node -> Optional.ofNullable(peers.get(node)), peerClient));
         peerHandlers.add(LeaderWarnings.PATH, warnings::respond);

@@ -165,7 +165,11 @@ class FilterNamesClusterIT {
                         .isEmpty());
         client.createGroup(paid("", "orders", "status").from(StartAt.earliest()).transformedBy(hiding));
         String token = client.streamTokens()
-                .create(TestCluster.STREAM, paid("", "orders", "status"), hiding, Duration.ofHours(1))
+                .create(
+                        TestCluster.STREAM,
+                        paid("", "orders", "status").from(StartAt.earliest()),
+                        hiding,
+                        Duration.ofHours(1))
                 .token();
         sql(
                 "create table shops (id int primary key); insert into shops values (1); alter table orders add shop int default 1");

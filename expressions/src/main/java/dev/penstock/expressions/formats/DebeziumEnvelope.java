@@ -3,6 +3,7 @@ package dev.penstock.expressions.formats;
 import dev.penstock.expressions.formats.connect.DebeziumTypes;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.WithheldChanges;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableColumn;
@@ -123,6 +124,9 @@ final class DebeziumEnvelope {
                 .put("origin", JsonSlice.NULL)
                 .put("origin_lsn", JsonSlice.NULL)
                 .put("offset", Long.parseLong(event.member("offset").text()));
+        if (!event.withheld().isEmpty()) {
+            source.put(WithheldChanges.MEMBER, String.join(",", event.withheld()));
+        }
         return withTimes(source, committed).finish();
     }
 

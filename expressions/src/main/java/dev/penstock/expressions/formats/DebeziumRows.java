@@ -45,6 +45,7 @@ record DebeziumRows(Optional<Map<String, JsonSlice>> before, Optional<Map<String
     static Optional<Map<String, JsonSlice>> oldRow(NativeEvent event, Optional<TableVersion> version) {
         Map<String, JsonSlice> changes = event.member("changes").members();
         event.metadata("changes_omitted").forEachElement(column -> changes.put(column.text(), UNAVAILABLE));
+        event.withheld().forEach(column -> changes.put(column, UNAVAILABLE));
         TableVersion.ReplicaIdentity identity =
                 version.map(TableVersion::replicaIdentity).orElse(TableVersion.ReplicaIdentity.DEFAULT);
         if (changes.isEmpty() && identity != TableVersion.ReplicaIdentity.FULL) {
@@ -59,6 +60,8 @@ record DebeziumRows(Optional<Map<String, JsonSlice>> before, Optional<Map<String
         }
         Map<String, JsonSlice> row = sent.keySet().containsAll(changes.keySet()) ? sent : row(event);
         row.putAll(changes);
+        // A placeholder would not fit the type of most columns.
+        event.withheld().forEach(row::remove);
         return Optional.of(row);
     }
 }

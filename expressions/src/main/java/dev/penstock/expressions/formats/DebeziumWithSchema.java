@@ -9,6 +9,7 @@ import dev.penstock.expressions.formats.connect.ConnectType;
 import dev.penstock.expressions.formats.connect.DebeziumTypes;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.WithheldChanges;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The format {@code debezium-schema}: Debezium's envelope and forms of values, with the schema of Kafka Connect. Each message has a
@@ -25,32 +27,33 @@ public final class DebeziumWithSchema {
 
     private static final String CONNECTOR = "io.debezium.connector.postgresql.";
 
-    private static final JsonSlice SOURCE = ConnectSchema.struct(List.of(
-                    STRING.required("version"),
-                    STRING.required("connector"),
-                    STRING.required("name"),
-                    INT64.required("ts_ms"),
-                    STRING.optional("snapshot"),
-                    STRING.required("db"),
-                    STRING.optional("sequence"),
-                    INT64.optional("ts_us"),
-                    INT64.optional("ts_ns"),
-                    STRING.required("schema"),
-                    STRING.required("table"),
-                    INT64.optional("txId"),
-                    INT64.optional("lsn"),
-                    INT64.optional("xmin"),
-                    STRING.optional("origin"),
-                    INT64.optional("origin_lsn"),
-                    INT64.required("offset")))
-            .named(CONNECTOR + "Source", 1)
-            .required("source");
+    private static final List<JsonSlice> SOURCE_FIELDS = List.of(
+            STRING.required("version"),
+            STRING.required("connector"),
+            STRING.required("name"),
+            INT64.required("ts_ms"),
+            STRING.optional("snapshot"),
+            STRING.required("db"),
+            STRING.optional("sequence"),
+            INT64.optional("ts_us"),
+            INT64.optional("ts_ns"),
+            STRING.required("schema"),
+            STRING.required("table"),
+            INT64.optional("txId"),
+            INT64.optional("lsn"),
+            INT64.optional("xmin"),
+            STRING.optional("origin"),
+            INT64.optional("origin_lsn"),
+            INT64.required("offset"));
+
+    private static final JsonSlice SOURCE = source(List.of());
+
+    private static final JsonSlice SOURCE_WITH_WITHHELD = source(List.of(STRING.optional(WithheldChanges.MEMBER)));
     private static final JsonSlice TRANSACTION = ConnectSchema.struct(List.of(
                     STRING.required("id"), INT64.required("total_order"), INT64.required("data_collection_order")))
             .named("event.block", 1)
             .optional("transaction");
-    private static final List<JsonSlice> AFTER_THE_ROWS = List.of(
-            SOURCE,
+    private static final List<JsonSlice> AFTER_THE_SOURCE = List.of(
             TRANSACTION,
             STRING.required("op"),
             INT64.optional("ts_ms"),
@@ -69,6 +72,13 @@ public final class DebeziumWithSchema {
 
     private DebeziumWithSchema() {}
 
+    private static JsonSlice source(List<JsonSlice> further) {
+        return ConnectSchema.struct(
+                        Stream.concat(SOURCE_FIELDS.stream(), further.stream()).toList())
+                .named(CONNECTOR + "Source", 1)
+                .required("source");
+    }
+
     static byte[] of(NativeEvent event, Optional<TableVersion> version) {
         JsonDocument envelope = JsonDocument.of(DebeziumEnvelope.around(event, JsonSlice.NULL, JsonSlice.NULL));
         if (DebeziumEnvelope.isMessage(event.action())) {
@@ -81,7 +91,8 @@ public final class DebeziumWithSchema {
         String table = event.name("stream") + "." + event.name("schema") + "." + event.name("table");
         ConnectSchema row = ConnectSchema.struct(columns).named(table + ".Value", 0);
         List<JsonSlice> fields = new ArrayList<>(List.of(row.optional("before"), row.optional("after")));
-        fields.addAll(AFTER_THE_ROWS);
+        fields.add(event.withheld().isEmpty() ? SOURCE : SOURCE_WITH_WITHHELD);
+        fields.addAll(AFTER_THE_SOURCE);
         // As edits the rows are copied only once.
         JsonDocument payload = envelope.with(
                         "before", rows.before().map(JsonDocument::object).orElse(JsonDocument.NULL))

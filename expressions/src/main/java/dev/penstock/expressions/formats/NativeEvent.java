@@ -2,6 +2,7 @@ package dev.penstock.expressions.formats;
 
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.json.WithheldChanges;
 import dev.penstock.storage.model.Action;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -38,6 +39,11 @@ final class NativeEvent {
     /** Returns the columns whose values are too large for the record. */
     Set<String> omitted() {
         return Omissions.of(metadata(Omissions.MEMBER)).record().keySet();
+    }
+
+    /** Returns the changed columns whose old values the reader does not get. */
+    List<String> withheld() {
+        return metadata(WithheldChanges.MEMBER).texts();
     }
 
     /** Returns the unchanged columns whose values the record lacks. */

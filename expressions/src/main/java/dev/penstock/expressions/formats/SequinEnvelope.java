@@ -3,6 +3,7 @@ package dev.penstock.expressions.formats;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.json.WithheldChanges;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
 import java.nio.charset.StandardCharsets;
@@ -116,7 +117,8 @@ public final class SequinEnvelope {
                 .put("offset", event.member("offset"))
                 .put("xid", event.metadata("xid"))
                 .put("unchanged", event.member("unchanged"));
-        for (String rare : List.of("unparsed", "changes_omitted", Omissions.MEMBER, "context_error")) {
+        for (String rare :
+                List.of("unparsed", "changes_omitted", WithheldChanges.MEMBER, Omissions.MEMBER, "context_error")) {
             if (!event.metadata(rare).isNull()) {
                 ours.put(rare, event.metadata(rare));
             }

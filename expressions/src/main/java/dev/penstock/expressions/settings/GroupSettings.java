@@ -87,9 +87,20 @@ public final class GroupSettings {
                     "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so.")
             .safe();
 
+    /** It has no default value, because a consumer from before this setting has none, and gets all old values. */
+    public static final Setting<Boolean> HIDE_UNMATCHED = Setting.tagged(
+                    56,
+                    Feature.SOURCE_DEFINITIONS,
+                    "hide_unmatched",
+                    ValueType.flag(),
+                    "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true.")
+            .safe();
+
     /** The settings that are stored in {@link GroupConfig#settings}. */
     public static final List<Setting<?>> FURTHER = Setting.joined(
-            List.of(TRANSFORM, REMOVE_UNMATCHED), DeliveryLimits.SETTINGS, List.of(AcceptedRisks.SETTING));
+            List.of(TRANSFORM, REMOVE_UNMATCHED, HIDE_UNMATCHED),
+            DeliveryLimits.SETTINGS,
+            List.of(AcceptedRisks.SETTING));
 
     public static final List<Setting<?>> ALL = Stream.concat(
                     Stream.<Setting<?>>of(

@@ -48,7 +48,7 @@ public final class KindSettings {
             // A destination has the timeout of its requests in place of a visibility timeout.
             case RECEIVE -> List.of(GroupSettings.VISIBILITY_TIMEOUT);
             case LEASE -> DeliveryLimits.SETTINGS;
-            case FILTER -> List.of(GroupSettings.REMOVE_UNMATCHED, AcceptedRisks.SETTING);
+            case FILTER -> List.of(GroupSettings.REMOVE_UNMATCHED, GroupSettings.HIDE_UNMATCHED, AcceptedRisks.SETTING);
             case ROWS -> List.of(GroupSettings.MODE);
             case DELAY -> List.of(GroupSettings.DELAY);
             case DEAD_LETTERS -> List.of(GroupSettings.MAX_DELIVERIES, GroupSettings.DEAD_LETTER_GROUP);

@@ -12,6 +12,7 @@ import dev.penstock.storage.json.MalformedJsonException;
 import dev.penstock.storage.json.OldRow;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.json.UnreadValues;
+import dev.penstock.storage.json.WithheldChanges;
 import dev.penstock.storage.model.EventBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -220,6 +221,7 @@ final class BodyRewriter {
         int to = endOfFragment();
         JsonSlice stored = new JsonSlice(in, at, to - at);
         List<String> unread = UnreadValues.stored(stored);
+        List<String> withheld = WithheldChanges.stored(stored);
         byte[] oldRow = OldRow.stored(stored).map(OldRow::written).orElse(NO_NAMES);
         byte[] unparsed = names(to, true);
         byte[] old = NO_NAMES;
@@ -227,7 +229,7 @@ final class BodyRewriter {
             at += OMITTED.length;
             old = names(to, false);
         }
-        if (at < to && omitted.isEmpty() && unread.isEmpty() && oldRow.length == 0) {
+        if (at < to && omitted.isEmpty() && unread.isEmpty() && oldRow.length == 0 && withheld.isEmpty()) {
             throw new MalformedJsonException();
         }
         Omissions shown = new Omissions(shown(omitted.record()), shown(omitted.changes()));
@@ -238,7 +240,15 @@ final class BodyRewriter {
         byte[] later = shownUnread.length == 0
                 ? NO_NAMES
                 : LaterChange.stored(stored).map(LaterChange::written).orElse(NO_NAMES);
-        if (unparsed.length > 0 || old.length > 0 || !shown.isEmpty() || shownUnread.length > 0 || oldRow.length > 0) {
+        byte[] shownWithheld = WithheldChanges.written(withheld.stream()
+                .flatMap(column -> rules.shownName(column).stream())
+                .toList());
+        if (unparsed.length > 0
+                || old.length > 0
+                || shownWithheld.length > 0
+                || !shown.isEmpty()
+                || shownUnread.length > 0
+                || oldRow.length > 0) {
             int start = out.i32(0).size();
             out.raw(unparsed.length > 0 ? unparsed : EMPTY_ARRAY)
                     .raw(old.length > 0 ? OMITTED : NO_NAMES)
@@ -246,7 +256,8 @@ final class BodyRewriter {
                     .raw(shown.written())
                     .raw(shownUnread)
                     .raw(later)
-                    .raw(oldRow);
+                    .raw(oldRow)
+                    .raw(shownWithheld);
             out.setI32(start - Integer.BYTES, out.size() - start);
         }
     }

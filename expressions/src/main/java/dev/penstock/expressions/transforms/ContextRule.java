@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 public record ContextRule(Kind kind, Set<String> members) {
 
     public enum Kind {
-        /** The transform has no rule. A token then hides the context, and all other readers get it. */
+        /** The transform has no rule. A token then hides the context, and other readers get it. A new consumer with an {@code include} is given a rule. */
         UNSTATED,
         ALL,
         ONLY

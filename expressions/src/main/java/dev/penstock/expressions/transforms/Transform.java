@@ -31,7 +31,18 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
 
     /** Returns this transform as a token applies it. A context often names a person, so a browser gets it only on request. */
     public Transform ofToken() {
-        return context.isStated() ? this : new Transform(columns, shape, allowsUnknown, ContextRule.HIDDEN);
+        return context.isStated() ? this : withoutContext();
+    }
+
+    /** Returns whether it names the columns to show, and does not say what to show of the context. A body names all that it shows. */
+    public boolean leavesContextOpen() {
+        return !context.isStated()
+                && !hasBody()
+                && columns.rules().stream().anyMatch(rule -> rule.kind() == ColumnRules.Kind.INCLUDE);
+    }
+
+    public Transform withoutContext() {
+        return new Transform(columns, shape, allowsUnknown, ContextRule.HIDDEN);
     }
 
     /** Returns whether its messages differ in form from native events. */

@@ -27,7 +27,7 @@ public enum OldRow {
                 : Optional.of(valueOf(member.text().toUpperCase(Locale.ROOT)));
     }
 
-    /** Returns the member with a comma before it. It is the last one of the fragment {@code unparsed}. */
+    /** Returns the member with a comma before it. It is the last one that a source writes into the fragment {@code unparsed}. */
     public byte[] written() {
         return (",\"" + MEMBER + "\":\"" + name().toLowerCase(Locale.ROOT) + "\"").getBytes(StandardCharsets.UTF_8);
     }

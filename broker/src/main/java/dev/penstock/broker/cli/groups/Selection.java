@@ -61,9 +61,14 @@ record Selection(List<String> tables, List<String> actions, String where, JsonNo
                 && !before.transform.path("body").equals(transform.path("body"))) {
             more.add("columns that the body left out");
         }
-        if (before.contextMembers()
-                .filter(shown -> contextMembers().filter(shown::containsAll).isEmpty())
-                .isPresent()) {
+        // The node hides the context beside included columns, unless the transform says otherwise.
+        boolean impliesNoContext =
+                !limitedTables().isEmpty() && !transform.has("context") && !transform.hasNonNull("body");
+        if (!impliesNoContext
+                && before.contextMembers()
+                        .filter(shown ->
+                                contextMembers().filter(shown::containsAll).isEmpty())
+                        .isPresent()) {
             more.add("more of the context of transactions");
         }
         return more;

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.OldValuesOption;
 import dev.penstock.broker.cli.common.SettingOptions;
+import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.StreamTokens;
 import dev.penstock.client.Transform;
 import dev.penstock.expressions.settings.AcceptedRisks;
+import dev.penstock.expressions.settings.GroupSettings;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,8 @@ import picocli.CommandLine.Parameters;
 /** Command {@code streams token}. */
 @Command(
         name = "token",
-        description = "Prints a token with which a browser can follow a stream for a limited time.",
+        description =
+                "Prints a token with which a browser can follow a stream for a limited time. It begins at its creation, unless --at or --after grants earlier events.",
         footer = {"", "Example: penstock streams token main --table public.users --include public.users=id,name"})
 final class StreamTokenCommand extends ClientCommand implements Runnable {
 
@@ -43,15 +46,22 @@ final class StreamTokenCommand extends ClientCommand implements Runnable {
     private final TransformOptions.Whole transform = new TransformOptions.Whole();
 
     @Mixin
-    private final SettingOptions accept = SettingOptions.withoutDefaults(List.of(AcceptedRisks.SETTING));
+    private final SettingOptions settings =
+            SettingOptions.withoutDefaults(List.of(GroupSettings.HIDE_UNMATCHED, AcceptedRisks.SETTING));
+
+    @Mixin
+    private final StartPositionOption start = new StartPositionOption();
 
     @Mixin
     private final OldValuesOption oldValues = new OldValuesOption();
 
     @Override
     public void run() {
-        GroupSpec filter = events.narrow(GroupSpec.named("token").with(accept.update()));
+        GroupSpec selected = events.narrow(GroupSpec.named("token").with(settings.update()));
         String source = stream.isEmpty() ? TailCommand.onlyOne(session.client().streams(), "STREAM") : stream;
+        GroupSpec filter = start.given()
+                .map(typed -> selected.from(StartPositionOption.parse(typed, session, () -> source)))
+                .orElse(selected);
         Transform shape = transform.over(Transform.none());
         StreamTokens.Issued issued = oldValues.send(
                 session,

@@ -55,7 +55,7 @@ public class TransformOptions {
             names = "--show-context",
             paramLabel = "true|false|MEMBER[,MEMBER]",
             description =
-                    "Show the context of transactions, hide it, or show only these members. A token hides it by default.")
+                    "Show the context of transactions, hide it, or show only these members. A token hides it by default, and so does a consumer with --include.")
     private @Nullable String context;
 
     private @Nullable String format;

@@ -16,6 +16,7 @@ import dev.penstock.broker.engine.planning.EventOrders;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.MessageVerdicts;
+import dev.penstock.broker.engine.planning.UnmatchedRows;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.transforms.TransformFailed;
 import dev.penstock.storage.machine.MachineView;
@@ -207,7 +208,8 @@ final class MessageReader {
         EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
         if (followerIndex < group.generation()
                 || !transforms.of(group).isNone()
-                || transforms.removals(group).isPresent()) {
+                || transforms.removals(group).isPresent()
+                || UnmatchedRows.areHidden(group.config())) {
             return (event, shared) -> renderer.render(event, shared, recent);
         }
         return (event, shared) -> event.deadLetter().isEmpty() && event.batch().logIndex() <= followerIndex

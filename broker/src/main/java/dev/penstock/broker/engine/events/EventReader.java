@@ -92,7 +92,7 @@ public final class EventReader {
             while (next < batch.endOffset() && !page.isFull() && work < MAX_WORK) {
                 int i = Math.toIntExact(next - batch.baseOffset());
                 boolean isWanted = wanted.has(i);
-                if (isWanted && !page.add(new GroupEvent(batch, i, next), wanted.filterError(i))) {
+                if (isWanted && !page.add(wanted.event(i), wanted.filterError(i))) {
                     return new Page(page.events, of.shown(next), false);
                 }
                 boolean wasRead = readsValues || (isWanted && page.isTransformed);

@@ -9,6 +9,7 @@ import dev.penstock.base.text.Ulid;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.Removals;
+import dev.penstock.broker.engine.planning.UnmatchedRows;
 import dev.penstock.expressions.formats.MessageContext;
 import dev.penstock.expressions.lineage.ColumnNames;
 import dev.penstock.expressions.settings.AcceptedRisks;
@@ -108,6 +109,11 @@ public final class EventRenderer {
     /** Turns the event of a row that has left the filter into a delete. */
     private final UnaryOperator<GroupEvent> delivered;
 
+    /** Leaves out the old values of a row that the filter did not select. */
+    private final UnaryOperator<GroupEvent> hidden;
+
+    private boolean isOfCopy;
+
     /** True if an update fails whose message cannot say that it lacks a value. */
     private final boolean requiresValues;
 
@@ -122,7 +128,7 @@ public final class EventRenderer {
 
     /** @param transforms their rules for columns apply in this order, and the last format or body among them counts */
     EventRenderer(String stream, List<BoundTransform> transforms) {
-        this(stream, "", transforms, deadLetter -> List.of(), event -> event, false);
+        this(stream, "", transforms, deadLetter -> List.of(), event -> event, event -> event, false);
     }
 
     private EventRenderer(
@@ -131,6 +137,7 @@ public final class EventRenderer {
             List<BoundTransform> bound,
             Function<DeadLetter, List<BoundTransform>> ofEarlierGroups,
             UnaryOperator<GroupEvent> delivered,
+            UnaryOperator<GroupEvent> hidden,
             boolean requiresValues) {
         List<Transform> all = written(bound);
         this.stream = StreamName.parse(stream).origin();
@@ -140,6 +147,7 @@ public final class EventRenderer {
         this.contextRule = ContextRule.UNSTATED.and(all);
         this.ofEarlierGroups = ofEarlierGroups;
         this.delivered = delivered;
+        this.hidden = hidden;
         this.requiresValues = requiresValues;
         Transform last = Transform.NONE;
         for (Transform transform : all) {
@@ -162,6 +170,7 @@ public final class EventRenderer {
     /** @param isFinal true if nothing adds the large values that an update lacks, so that a message must not hide their lack */
     public static EventRenderer forGroup(MachineView view, GroupState group, StoredTransforms stored, boolean isFinal) {
         Optional<Removals> removals = stored.removals(group);
+        Optional<UnmatchedRows> unmatched = stored.unmatched(group);
         return new EventRenderer(
                 view.stream(group.streamId()).orElseThrow().name(),
                 group.name(),
@@ -172,7 +181,23 @@ public final class EventRenderer {
                         : event.deadLetter().isPresent()
                                 ? removals.get().redriven(event)
                                 : removals.get().delivered(event),
+                event -> unmatched.isEmpty()
+                                || event.deadLetter()
+                                        .filter(letter -> view.deadLetters().isOfAnotherGroup(letter, group))
+                                        .isPresent()
+                        ? event
+                        : unmatched.get().hiddenIn(event),
                 isFinal && !AcceptedRisks.of(group.config()).contains(Risk.MISSING_LARGE_VALUES));
+    }
+
+    /**
+     * Returns the renderer for a sink that is a copy. A copy finds a row's former place by all its old values, and stores only the record or the
+     * message, so only the message lacks those that its filter hides.
+     */
+    public static EventRenderer forCopy(MachineView view, GroupState group, StoredTransforms stored) {
+        EventRenderer renderer = forGroup(view, group, stored, /* isFinal= */ false);
+        renderer.isOfCopy = true;
+        return renderer;
     }
 
     /** Throws {@link TransformFailed}. */
@@ -189,8 +214,21 @@ public final class EventRenderer {
      * @param shared what the reader knows from the events before, if it takes {@linkplain RenderedEvent#isAbbreviated abbreviated} ones
      * @param recent what other renderers have made; only used without a transform
      */
+    @SuppressWarnings("ReferenceEquality") // It asks for the very same object.
     public RenderedEvent render(GroupEvent selected, @Nullable SharedMetadata shared, @Nullable RecentEvents recent) {
-        GroupEvent event = delivered.apply(selected);
+        GroupEvent whole = delivered.apply(selected);
+        if (!isOfCopy) {
+            return transformed(hidden.apply(whole), shared, recent);
+        }
+        RenderedEvent rendered = transformed(whole, shared, recent);
+        GroupEvent shown = rendered.isShaped() ? hidden.apply(whole) : whole;
+        return shown == whole
+                ? rendered
+                : rendered.withBody(transformed(shown, null, null).body());
+    }
+
+    private RenderedEvent transformed(
+            GroupEvent event, @Nullable SharedMetadata shared, @Nullable RecentEvents recent) {
         EventSubject subject = subject(event);
         List<BoundTransform> earlier = event.deadLetter().map(ofEarlierGroups).orElse(List.of());
         ColumnRewriter columns = earlier.isEmpty() ? rewriter : rewriterOf(earlier, transforms);

@@ -1,8 +1,10 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.ReaderFilter;
+import dev.penstock.broker.engine.planning.UnmatchedRows;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.Where;
 import dev.penstock.expressions.lineage.StreamNames;
@@ -138,10 +140,12 @@ public record EventSelector(
         private final boolean[] visibleSubjects;
 
         private final GrantedValues grantedValues;
+        private final Optional<UnmatchedRows> unmatched;
 
         InBatch(LogBatch batch, ReaderRules rules) {
             this.grantedValues = rules.grantedValues();
             Optional<Where> condition = granted.flatMap(GroupFilter::where);
+            this.unmatched = condition.filter(_ -> transforms.hidesUnmatched()).map(UnmatchedRows::ofToken);
             this.batch = batch;
             this.askedSubjects = subjects(asked, batch.header(), batch.names(), batch.baseOffset());
             this.visibleSubjects = subjects(granted, batch.header(), batch.names(), batch.baseOffset());
@@ -202,10 +206,16 @@ public record EventSelector(
                     && asked.filter(filter -> !isAsked(filter, i)).isEmpty();
         }
 
+        /** Returns an event without the old values that the reader may not see. */
+        GroupEvent event(int i) {
+            GroupEvent stored = new GroupEvent(batch, i, batch.baseOffset() + i);
+            return unmatched.isEmpty() ? stored : unmatched.get().hiddenIn(stored);
+        }
+
         private boolean isAsked(GroupFilter filter, int i) {
             if (!filter.evaluatesValues()
                     || batch.columns().action(i) == Action.SCHEMA
-                    || !grantedValues.differFromStored(batch, i)) {
+                    || (unmatched.isEmpty() && !grantedValues.differFromStored(batch, i))) {
                 return filter.matches(askedSubjects, batch, i);
             }
             return askedSubjects[batch.columns().subject(i)]
@@ -213,12 +223,15 @@ public record EventSelector(
                     && evaluate(filter, i).verdict() != FilterResult.Verdict.DOES_NOT_MATCH;
         }
 
+        /** On hidden values, the reader's own expression would reveal them bit by bit. */
         private FilterResult evaluate(GroupFilter filter, int i) {
-            return filter.evaluatesValues()
-                            && batch.columns().action(i) != Action.SCHEMA
-                            && grantedValues.differFromStored(batch, i)
-                    ? grantedValues.evaluate(filter.where().orElseThrow(), batch, i)
-                    : filter.evaluate(batch, i);
+            if (!filter.evaluatesValues() || batch.columns().action(i) == Action.SCHEMA) {
+                return filter.evaluate(batch, i);
+            }
+            GroupEvent shown = event(i);
+            return grantedValues.differFromStored(shown.batch(), shown.index())
+                    ? grantedValues.evaluate(filter.where().orElseThrow(), shown.batch(), shown.index())
+                    : filter.evaluate(shown.batch(), shown.index());
         }
 
         /** Returns why the expression that was asked for fails on the event as the reader may see it, if it does. */

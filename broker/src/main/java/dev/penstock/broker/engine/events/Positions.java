@@ -108,6 +108,11 @@ public final class Positions {
                                 : "which is still being filled; try again when that is done"));
     }
 
+    /** Returns the offset of the first stored event that was committed at this time or later. It refuses no time. */
+    public OptionalLong firstSince(MachineView view, StreamState stream, long micros) {
+        return lookup.ofTime(view, stream, micros).first();
+    }
+
     /** Returns a time that no event before this offset has passed. The stream must have an event at the offset. */
     public static long latestCommitBefore(MachineView view, StreamState stream, long offset) {
         long trimmed =

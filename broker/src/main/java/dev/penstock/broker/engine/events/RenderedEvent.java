@@ -82,6 +82,11 @@ public record RenderedEvent(
         this(offset, id, json, action, schema, table, commitLsn, commitMicros, new byte[0]);
     }
 
+    RenderedEvent withBody(byte[] message) {
+        return new RenderedEvent(
+                offset, id, json, action, schema, table, epoch, commitLsn, commitMicros, key, message, rules, version);
+    }
+
     /** Returns whether the body is something else than the event object. */
     @SuppressWarnings("ReferenceEquality") // It asks for the very same object.
     public boolean isShaped() {

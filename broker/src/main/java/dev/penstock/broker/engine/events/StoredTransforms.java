@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.events;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.Removals;
+import dev.penstock.broker.engine.planning.UnmatchedRows;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.StreamRules;
 import dev.penstock.expressions.transforms.Transform;
@@ -33,6 +34,13 @@ public final class StoredTransforms {
                         || group.config().settings().isEmpty()
                 ? Optional.empty()
                 : filters.of(group).flatMap(GroupFilter::removals);
+    }
+
+    /** Returns what hides the old values of rows that the group's filter did not select. */
+    Optional<UnmatchedRows> unmatched(GroupState group) {
+        return UnmatchedRows.areHidden(group.config())
+                ? filters.of(group).flatMap(filter -> UnmatchedRows.of(group.config(), filter))
+                : Optional.empty();
     }
 
     public Transform of(GroupState group) {

@@ -7,6 +7,7 @@ import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.OldRow;
 import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.json.WithheldChanges;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableColumn;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What an update, a delete or a read tells about its row before and after. One thread. */
 final class ChangedRow {
@@ -113,6 +115,31 @@ final class ChangedRow {
                 .record(event.record())
                 .key(event.key())
                 .unparsed(event.unparsed())
+                .build()
+                .withContext(event.context());
+    }
+
+    /** Returns the changed columns of an update, also those whose old values are too large for it. */
+    List<String> changedColumns() {
+        return Stream.concat(
+                        JsonSlice.of(event.changes()).members().keySet().stream(),
+                        Omissions.oldValuesOf(event).stream())
+                .toList();
+    }
+
+    /** Returns the update without the old values of these columns, and with their names in its metadata. */
+    ChangeEvent withholding(List<String> columns) {
+        Map<String, JsonSlice> changes = JsonSlice.of(event.changes()).members();
+        columns.forEach(changes::remove);
+        return builder(event.action())
+                .record(event.record())
+                .changes(
+                        changes.isEmpty()
+                                ? ChangeEvent.ABSENT
+                                : object(changes, column -> true).bytes())
+                .unchanged(event.unchanged())
+                .key(event.key())
+                .unparsed(WithheldChanges.addedTo(JsonSlice.of(event.unparsed()), columns))
                 .build()
                 .withContext(event.context());
     }

@@ -16,7 +16,9 @@ public final class MessageVerdicts {
     private static final FilterResult DISCARD = new FilterResult(Verdict.DOES_NOT_MATCH, "", 0);
 
     private static final FilterResult FOREIGN = new FilterResult(
-            Verdict.FAILED, "the filter of another group has failed on the event, and that of this group does not select it", 0);
+            Verdict.FAILED,
+            "the filter of another group has failed on the event, and that of this group does not select it",
+            0);
 
     private MessageVerdicts() {}
 

@@ -138,7 +138,7 @@ public final class Removals {
     }
 
     /** A row without a key is found by its values, and a copy refuses the delete of one that it lacks. */
-    private boolean mayBeHeld(EventAt event, ChangedRow row) {
+    boolean mayBeHeld(EventAt event, ChangedRow row) {
         RowCondition.Row before = row.before();
         return condition.mayHold(event, before)
                 || (row.hasKey() && former.stream().anyMatch(one -> one.mayHold(event, before)));

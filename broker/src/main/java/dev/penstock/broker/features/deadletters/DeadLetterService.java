@@ -185,7 +185,8 @@ public final class DeadLetterService {
                 }
                 GroupEvent event = event(view, deadLetter);
                 boolean isShown = query.undecided() || !deadLetter.reason().equals(DeadLetter.FILTER_FAILED);
-                RenderedEvent rendered = query.events() && isShown ? renderer.renderOrMetadata(event) : EventRenderer.metadata(event);
+                RenderedEvent rendered =
+                        query.events() && isShown ? renderer.renderOrMetadata(event) : EventRenderer.metadata(event);
                 Listed one = new Listed(deadLetter, rendered, view.deadLetters().lastError(deadLetter));
                 looked++;
                 if (!wanted.test(one)) {

@@ -7,6 +7,8 @@ import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.Removals;
+import dev.penstock.broker.engine.planning.UnmatchedRows;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.engine.tasks.LeaderTask;
 import dev.penstock.broker.engine.tasks.TaskSchedule;
 import dev.penstock.expressions.FilterResult;
@@ -161,6 +163,10 @@ public final class DeadLetterTask implements LeaderTask {
         List<DeadLetterCommand.Dead> dead = new ArrayList<>();
         Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
         Optional<Removals> removals = filter.flatMap(GroupFilter::removals);
+        // A sink that keeps rows needs the old values after a redrive.
+        Optional<UnmatchedRows> unmatched = filter.filter(
+                        _ -> !RemovalField.of(group.config()).keepsRows())
+                .flatMap(found -> UnmatchedRows.of(group.config(), found));
         LogBatch batch = null;
         int bytes = 0;
         for (Exhausted row : rows) {
@@ -182,8 +188,11 @@ public final class DeadLetterTask implements LeaderTask {
             }
             GroupEvent event = new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset);
             String reason = view.deadLetters().rejection(row).orElseGet(() -> reasonOfExpiry(filter, event));
-            byte[] payload =
-                    payload(removals.map(found -> found.delivered(event)).orElse(event));
+            GroupEvent delivered = removals.map(found -> found.delivered(event)).orElse(event);
+            byte[] payload = payload(unmatched
+                    .filter(_ -> !reason.equals(DeadLetter.FILTER_FAILED))
+                    .map(found -> found.hiddenIn(delivered))
+                    .orElse(delivered));
             if (!dead.isEmpty() && bytes + payload.length > MAX_COMMAND_BYTES) {
                 break;
             }
@@ -201,7 +210,7 @@ public final class DeadLetterTask implements LeaderTask {
         return fails ? DeadLetter.FILTER_FAILED : DeadLetter.MAX_DELIVERIES;
     }
 
-    /** The event as a batch of its own. A removal is stored as its delete, because a group with another filter may get it. */
+    /** The event as a batch of its own. It is stored as the group has got it, a removal as its delete, because a group with another filter may get it. */
     private static byte[] payload(GroupEvent event) {
         BatchHeader header = event.batch().header();
         EventBatch.Builder alone = new EventBatch.Builder(header.source(), header.database(), SourcePosition.ORIGIN);

@@ -293,8 +293,10 @@ final class CompletingSink implements Sink {
 
     private SinkEvent rendered(SinkEvent event, GroupEvent content) throws NotCompleted {
         try (MachineView view = ports.state().openView()) {
-            RenderedEvent shown =
-                    EventRenderer.forGroup(view, group, transforms).render(content);
+            EventRenderer renderer = isCopy
+                    ? EventRenderer.forCopy(view, group, transforms)
+                    : EventRenderer.forGroup(view, group, transforms);
+            RenderedEvent shown = renderer.render(content);
             return new SinkEvent(
                     event.offset(),
                     shown.ulid(),

@@ -14,6 +14,7 @@ import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupEnd;
+import dev.penstock.broker.engine.settings.HidingDefaults;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.features.sources.ReaderAdmission;
 import dev.penstock.expressions.Where;
@@ -117,8 +118,10 @@ public final class GroupWriter {
         };
     }
 
-    private GroupCommand.CreateGroup checked(String name, String stream, StartPosition start, GroupConfig config) {
+    private GroupCommand.CreateGroup checked(String name, String stream, StartPosition start, GroupConfig wanted) {
         try (MachineView view = state.openView()) {
+            GroupConfig config = wanted.withSettings(wanted.settings()
+                    .changedBy(HidingDefaults.of(view.group(name).map(GroupState::config), wanted)));
             GroupFilter.compile(config);
             StreamState of = Streams.named(stream, state, view);
             if (view.group(name).isEmpty()) {
@@ -189,7 +192,16 @@ public final class GroupWriter {
         });
     }
 
-    private Command command(GroupState group, GroupChange given, Function<GroupState, GroupParts> parts) {
+    /** The client of Prisma Pulse reads the stream with its own key, so nothing is hidden from it. */
+    private GroupChange withDefaults(GroupState group, GroupChange change) {
+        return kindOf(group) == ConsumerKind.PULSE
+                ? change
+                : change.withSettings(change.settings()
+                        .followedBy(HidingDefaults.of(Optional.of(group.config()), change.applyTo(group.config()))));
+    }
+
+    private Command command(GroupState group, GroupChange wanted, Function<GroupState, GroupParts> parts) {
+        GroupChange given = withDefaults(group, wanted);
         GroupConfig after = given.applyTo(group.config());
         KindSettings.checkChange(kindOf(group), group.name(), group.config(), after);
         requireReadable(after);

@@ -12,6 +12,7 @@ import java.time.Instant;
  * @param tableVersion the number of the stream's newest table version when the token was made, which tells what its names mean
  * @param followsTables false for a token of a release whose filters selected no partitions and no renamed tables
  * @param acceptsMissingOldValues true if its filter takes an old value that Postgres has not sent for missing
+ * @param hidesUnmatched true if it hides the old values of rows that its filter did not select
  */
 public record StreamToken(
         String stream,
@@ -20,4 +21,6 @@ public record StreamToken(
         Instant expires,
         int tableVersion,
         boolean followsTables,
-        boolean acceptsMissingOldValues) {}
+        boolean acceptsMissingOldValues,
+        boolean hidesUnmatched,
+        TokenStart start) {}

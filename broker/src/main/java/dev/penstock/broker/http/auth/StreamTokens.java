@@ -20,9 +20,12 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +41,9 @@ public final class StreamTokens {
     public static final String PARAMETER = "token";
 
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
+
+    private static final int PROOF_BYTES = 16;
+    private static final Pattern PROOF = Pattern.compile("[0-9a-f]{" + 2 * (Long.BYTES + PROOF_BYTES) + "}");
 
     private final Hmac sealingKey;
     private final Clock clock;
@@ -72,6 +78,14 @@ public final class StreamTokens {
             if (token.acceptsMissingOldValues()) {
                 out.writeBooleanField("missing_old_values", true);
             }
+            if (token.hidesUnmatched()) {
+                out.writeBooleanField("hide_unmatched", true);
+            }
+            if (!token.start().equals(TokenStart.EARLIEST)) {
+                out.writeNumberField("start_offset", token.start().offset());
+                out.writeNumberField("start_micros", token.start().micros());
+                out.writeBooleanField("start_is_creation", token.start().isCreation());
+            }
             out.writeEndObject();
         });
         String encoded = ENCODER.encodeToString(content);
@@ -81,6 +95,37 @@ public final class StreamTokens {
     private String seal(ApiKey maker, String content) {
         return ENCODER.encodeToString(
                 sealingKey.of((maker.id() + "." + content + "." + maker.secret()).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /**
+     * Returns the proof that a reader was granted what this token shows, from a time on. It is not bound to the maker's key, because a page
+     * goes on after a rotation, and it opens nothing without a token.
+     */
+    public String proof(StreamToken token, long micros) {
+        byte[] grant = Json.bytes(out -> {
+            out.writeStartArray();
+            out.writeString(token.stream());
+            out.writeObject(token.filter().tables().stream().sorted().toList());
+            out.writeObject(token.filter().actions().stream().sorted().toList());
+            out.writeString(token.filter().where());
+            out.writeObject(TransformJson.write(token.transform()));
+            out.writeBoolean(token.acceptsMissingOldValues());
+            out.writeBoolean(token.hidesUnmatched());
+            out.writeNumber(micros);
+            out.writeEndArray();
+        });
+        return HexFormat.of().toHexDigits(micros) + HexFormat.of().formatHex(sealingKey.of(grant), 0, PROOF_BYTES);
+    }
+
+    /** Returns the time of a {@link #proof} that was made for a token like this one. */
+    public OptionalLong provenMicros(StreamToken token, String proof) {
+        if (!PROOF.matcher(proof).matches()) {
+            return OptionalLong.empty();
+        }
+        long micros = HexFormat.fromHexDigitsToLong(proof, 0, 2 * Long.BYTES);
+        return MessageDigest.isEqual(ascii(proof(token, micros)), ascii(proof))
+                ? OptionalLong.of(micros)
+                : OptionalLong.empty();
     }
 
     /** The one in the query; empty if there is none that can be read. */
@@ -140,7 +185,12 @@ public final class StreamTokens {
                 Instant.ofEpochMilli(content.get("expires").asLong()),
                 content.path("table_version").asInt(TableVersion.NONE),
                 content.path("follows_tables").asBoolean(),
-                content.path("missing_old_values").asBoolean());
+                content.path("missing_old_values").asBoolean(),
+                content.path("hide_unmatched").asBoolean(),
+                new TokenStart(
+                        content.path("start_offset").asLong(),
+                        content.path("start_micros").asLong(),
+                        content.path("start_is_creation").asBoolean()));
     }
 
     private static List<String> texts(JsonNode array) {

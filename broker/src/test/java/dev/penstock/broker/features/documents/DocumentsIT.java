@@ -198,7 +198,7 @@ class DocumentsIT {
             {'tables':['documents.order_docs']} | &actions=read                | true
             """)
     void shouldLetOnlyTheTokenNameTheDocumentsOfItsHolder(String granted, String asked, boolean gets) throws Exception {
-        String token = post("/v1/streams/main/tokens", "{'filter':" + granted + "}")
+        String token = post("/v1/streams/main/tokens", "{'start':'earliest','filter':" + granted + "}")
                 .required("token")
                 .asText();
 

@@ -110,7 +110,9 @@ public final class SinkReader {
 
     /** Only a copy reads again what the source has tried to read, because only there a later change corrects a value that is too new. */
     private EventRenderer renderer(MachineView view, GroupState group) {
-        return EventRenderer.forGroup(view, group, transforms, /* isFinal= */ !writing.isCopy());
+        return writing.isCopy()
+                ? EventRenderer.forCopy(view, group, transforms)
+                : EventRenderer.forGroup(view, group, transforms, /* isFinal= */ true);
     }
 
     /** Returns the failure of a filter that needs a value which this sink will not read again. */

@@ -152,8 +152,10 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             @Doc("The last `error` of a nack, or the last failure at a destination.")
             Optional<String> lastError,
 
-            @Doc("With the reason `filter_failed` only the scope `admin` gets it, because it may be a row that the group must not see.")
-            @As(Event.OrMessage.class) Optional<JsonSlice> event) {}
+            @Doc(
+                    "With the reason `filter_failed` only the scope `admin` gets it, because it may be a row that the group must not see.")
+            @As(Event.OrMessage.class)
+            Optional<JsonSlice> event) {}
 
     record Dropped(
             int dropped,
@@ -176,7 +178,8 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
                         .parameters(ShowQuery.class)
                         .returns(200, DeadLetter.class, "The dead letter.")
                         .fails(UNKNOWN_GROUP, NOT_FOUND)
-                        .handle(call -> readers.readEvents(() -> show(call.exchange().identity(), call.parameters())))
+                        .handle(call ->
+                                readers.readEvents(() -> show(call.exchange().identity(), call.parameters())))
                         .around(guard::aroundListing)
                         .onLeader(Repeat.SAFE),
                 API.delete(ALL, Access.admin())
@@ -210,8 +213,13 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
         Optional<DeadLetterSearch> search = wanted.search().map(text -> search(identity, wanted.group(), text));
         boolean newestFirst = wanted.order().equals("desc");
         long from = wanted.offset().orElse(newestFirst ? Long.MAX_VALUE : 0);
-        Query query =
-                new Query(wanted.group(), from, wanted.limit(), wanted.events() || search.isPresent(), newestFirst, identity.may(Scope.ADMIN));
+        Query query = new Query(
+                wanted.group(),
+                from,
+                wanted.limit(),
+                wanted.events() || search.isPresent(),
+                newestFirst,
+                identity.may(Scope.ADMIN));
         return readers.readEvents(() -> {
             Page page = search.isPresent() ? deadLetters.search(query, search.get()::matches) : deadLetters.list(query);
             List<DeadLetter> found = page.deadLetters().stream()
@@ -241,7 +249,8 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
 
     private Reply<DeadLetter> show(Identity identity, ShowQuery query) {
         long number = query.path().deadLetter();
-        Page page = deadLetters.list(new Query(query.path().group(), number, 1, true, false, identity.may(Scope.ADMIN)));
+        Page page =
+                deadLetters.list(new Query(query.path().group(), number, 1, true, false, identity.may(Scope.ADMIN)));
         Listed found = page.deadLetters().stream()
                 .filter(listed -> listed.deadLetter().number() == number)
                 .findFirst()

@@ -17,6 +17,7 @@ import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.engine.resources.StoredValues;
+import dev.penstock.broker.engine.settings.HidingDefaults;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.SourceResources;
 import dev.penstock.broker.features.streams.api.TransformMembers;
@@ -100,7 +101,7 @@ public record ConsumerResources(
 
     /** See {@link ResourceStore#exported}. */
     public Resource exported(Resource stored, Function<GroupConfig, Map<String, ValueExpression>> expressions) {
-        ObjectNode members = stored.members().deepCopy();
+        ObjectNode members = HidingDefaults.asInFile(stored.members(), Member.object());
         try (MachineView view = state.openView()) {
             view.group(stored.name()).ifPresent(group -> {
                 StreamRules rules = new StreamRulesCache()
@@ -121,9 +122,11 @@ public record ConsumerResources(
         boolean withholds = stored.filter(group ->
                         !backfills.filterCheck().migrations().withheld(group).isEmpty())
                 .isPresent();
-        UnaryOperator<Resource> asWritten =
-                resource -> stored.map(group -> risks().withoutImpliedActions(resource, wanted, group.config()))
-                        .orElse(resource);
+        UnaryOperator<Resource> asWritten = resource -> {
+            Resource plain = resource.with(HidingDefaults.asInFile(resource.members(), wanted.members()));
+            return stored.map(group -> risks().withoutImpliedActions(plain, wanted, group.config()))
+                    .orElse(plain);
+        };
         Resource agreed = asWritten
                 .apply(present)
                 .agreeingWith(

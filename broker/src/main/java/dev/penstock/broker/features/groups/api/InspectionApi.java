@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.groups.api;
 
-import dev.penstock.broker.http.auth.Scope;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_GROUP;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -19,6 +18,7 @@ import dev.penstock.broker.features.groups.inspect.GroupInspection.Place;
 import dev.penstock.broker.features.streams.api.Event;
 import dev.penstock.broker.features.streams.api.EventPreview;
 import dev.penstock.broker.http.OffsetInput;
+import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.broker.http.bind.Default;
@@ -63,7 +63,9 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
 
             @Default("100") @As(Codecs.Limit.class) int limit,
 
-            @Doc("Includes the events, up to 4 MiB in all. Only the scope `admin` gets those that the filter does not select, or on which it fails.") @Default("false")
+            @Doc(
+                    "Includes the events, up to 4 MiB in all. Only the scope `admin` gets those that the filter does not select, or on which it fails.")
+            @Default("false")
             boolean events,
 
             @JsonUnwrapped EventPreview preview) {}
@@ -126,8 +128,9 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
                 .returns(200, DeadMessagePage.class, "The state `dead` gives dead letters.")
                 .returns(200, ParkedPage.class, "The state `parked` gives rows.")
                 .fails(UNKNOWN_GROUP)
-                .handleRaw(
-                        call -> readers.readEvents(() -> list(call.parameters(), call.exchange().identity().may(Scope.ADMIN)).toResponse()))
+                .handleRaw(call -> readers.readEvents(
+                        () -> list(call.parameters(), call.exchange().identity().may(Scope.ADMIN))
+                                .toResponse()))
                 .around(guard::aroundListing)
                 .onLeader(Repeat.SAFE);
     }
@@ -144,7 +147,8 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
         long from = OffsetInput.parse(query.offset());
         if (state.equals("dead")) {
             Page dead = groups.deadLetters()
-                    .list(new DeadLetterService.Query(query.group(), from, query.limit(), query.events(), false, isAdmin));
+                    .list(new DeadLetterService.Query(
+                            query.group(), from, query.limit(), query.events(), false, isAdmin));
             List<DeadLetterApi.DeadLetter> shown = dead.deadLetters().stream()
                     .map(one -> DeadLetterApi.shown(one, preview))
                     .toList();
@@ -155,7 +159,8 @@ record InspectionApi(GroupService groups, ReaderPool readers, WebhookGuard guard
                 .filter(one -> ListedMessage.word(one).equals(state))
                 .findFirst();
         return messages(
-                groups.messages(new GroupInspection.Query(query.group(), only, from, query.limit(), query.events(), isAdmin)),
+                groups.messages(
+                        new GroupInspection.Query(query.group(), only, from, query.limit(), query.events(), isAdmin)),
                 preview);
     }
 

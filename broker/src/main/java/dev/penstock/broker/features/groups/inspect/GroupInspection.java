@@ -43,7 +43,13 @@ public final class GroupInspection {
      * @param events with their JSON
      * @param unselected also with the JSON of events that the filter is not known to select, which may be rows of others
      */
-    public record Query(String group, Optional<UnsettledMessage.State> state, long from, int limit, boolean events, boolean unselected) {
+    public record Query(
+            String group,
+            Optional<UnsettledMessage.State> state,
+            long from,
+            int limit,
+            boolean events,
+            boolean unselected) {
         public Query(String group, Optional<UnsettledMessage.State> state, long from, int limit, boolean events) {
             this(group, state, from, limit, events, false);
         }

@@ -1,15 +1,15 @@
 package dev.penstock.broker.features.groups.inspect;
 
-import dev.penstock.expressions.FilterResult;
-import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.EventOrders;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.KeyMigration;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.expressions.FilterResult;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DeadLetter;
@@ -137,7 +137,8 @@ final class InspectedLog {
         return event.deadLetter()
                 .map(letter -> !letter.reason().equals(DeadLetter.FILTER_FAILED))
                 .orElseGet(() -> filters.of(group)
-                        .filter(filter -> filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
+                        .filter(filter ->
+                                filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.MATCHES)
                         .isPresent());
     }
 

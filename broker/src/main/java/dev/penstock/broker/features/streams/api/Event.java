@@ -66,6 +66,10 @@ public record Event(
             @Doc("The changed columns whose old value is not in `changes`, because the event would exceed 16 MiB.")
             Optional<List<String>> changesOmitted,
 
+            @Doc(
+                    "The changed columns whose old value is not in `changes`, because the reader's filter did not select the old row.")
+            Optional<List<String>> changesWithheld,
+
             @Doc("The values that the event lacks, because it would exceed 16 MiB with them.")
             Optional<OmittedValues> omitted,
 

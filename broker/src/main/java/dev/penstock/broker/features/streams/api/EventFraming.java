@@ -63,6 +63,18 @@ enum EventFraming {
 
     /** @param position after the page */
     List<byte[]> events(Page page, String position) {
+        return page.events().isEmpty() ? events(page) : at(position, events(page));
+    }
+
+    /** Returns events with the position after them, if the format has a place for it. */
+    List<byte[]> at(String position, List<byte[]> events) {
+        return this == SSE
+                ? Stream.concat(Stream.of(ascii("id: " + position + "\n")), events.stream())
+                        .toList()
+                : events;
+    }
+
+    private List<byte[]> events(Page page) {
         if (isEndless() && page.events().isEmpty()) {
             return List.of();
         }
@@ -75,7 +87,7 @@ enum EventFraming {
             return piece;
         }
         boolean sse = this == SSE;
-        piece.add(ascii(sse ? "id: " + position + "\nevent: data\ndata: [" : "["));
+        piece.add(ascii(sse ? "event: data\ndata: [" : "["));
         for (RenderedEvent event : page.events()) {
             if (piece.size() > 1) {
                 piece.add(ascii(","));
@@ -87,9 +99,16 @@ enum EventFraming {
     }
 
     /** The events in one array, for many clients. */
-    SharedReads.Piece shared(Page page, String position) {
+    SharedReads.Piece shared(Page page) {
         return new SharedReads.Piece(
-                Pieces.joined(events(page, position)), !page.events().isEmpty(), page.next(), page.atEnd());
+                Pieces.joined(events(page)),
+                !page.events().isEmpty(),
+                page.next(),
+                page.atEnd(),
+                page.events().stream()
+                        .mapToLong(RenderedEvent::commitMicros)
+                        .min()
+                        .orElse(Long.MAX_VALUE));
     }
 
     /** A sign of life. */

@@ -9,7 +9,6 @@ import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.events.EventReader.Page;
 import dev.penstock.broker.engine.events.EventSelector;
-import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.ReaderTransforms;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.ReaderFilter;
@@ -18,6 +17,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.StreamToken;
+import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Range;
@@ -116,6 +116,16 @@ public final class FollowStream {
                             start.or(offset.map(StreamPositions::parse).stream().toList()))
                     .orElseGet(StartPosition.Earliest::new);
         }
+
+        /** Returns the text of the {@link #position} if it may have come from a response, and else an empty one. */
+        String toldPosition(Request request) {
+            return request.headers()
+                    .first("Last-Event-ID")
+                    .filter(id -> !id.isEmpty())
+                    .or(start::after)
+                    .or(this::offset)
+                    .orElse("");
+        }
     }
 
     private final EventPages pages;
@@ -158,7 +168,8 @@ public final class FollowStream {
             List<ReaderFilter> filters,
             boolean followsTables,
             ReaderTransforms transforms,
-            StreamCursor cursor) {}
+            StreamCursor cursor,
+            ReadRange range) {}
 
     /** Whether events are wanted, not the description of the stream. */
     static boolean isAsked(Request request) {
@@ -175,7 +186,7 @@ public final class FollowStream {
         return exchange.request().query("wait").isPresent() ? EventPoll.waitMillis(exchange) : HEARTBEAT.toMillis();
     }
 
-    CompletableFuture<Response> handle(Exchange exchange, Query query) {
+    CompletableFuture<Response> handle(Exchange exchange, Query query, StreamTokens tokens) {
         Request request = exchange.request();
 
         String stream = query.stream();
@@ -189,7 +200,10 @@ public final class FollowStream {
                 filters(exchange, ReaderFilter.of(query.filter(), query.accepted())),
                 exchange.token().filter(StreamToken::followsTables).isPresent(),
                 query.transform().withToken(exchange),
-                StreamCursor.after(query.cursor(), Instant.now()));
+                StreamCursor.after(query.cursor(), Instant.now()),
+                exchange.token()
+                        .map(token -> ReadRange.of(token, tokens, query.toldPosition(request)))
+                        .orElse(ReadRange.ALL));
         EventSelector selector = selector(reader);
         StartPosition start = query.position(request);
         CompletableFuture<Void> isThere = start instanceof StartPosition.AtOffset at
@@ -205,15 +219,19 @@ public final class FollowStream {
     private CompletableFuture<Page> firstPage(
             Exchange exchange, Reader reader, EventSelector selector, StartPosition start, Duration maxWait) {
         if (reader.framing() == EventFraming.ONCE) {
-            return readers.readEvents(() -> readFrom(reader.stream(), start, selector));
+            return readers.readEvents(() -> readFrom(reader, start, selector));
         }
-        Supplier<Page> first = () -> live(readFrom(reader.stream(), start, selector));
+        Supplier<Page> first = () -> live(readFrom(reader, start, selector));
         if (reader.framing() != EventFraming.LONG_POLL) {
             return readers.readEvents(first);
         }
         long untilNanos = System.nanoTime() + maxWait.toNanos();
         return new EventPoll(growth, readers)
-                .read(exchange, first, next -> live(read(reader.stream(), next, selector)), untilNanos);
+                .read(
+                        exchange,
+                        first,
+                        next -> live(reader.range().of(read(reader.stream(), next, selector))),
+                        untilNanos);
     }
 
     /** Refuses a live reader who would wait in vain at this node. */
@@ -231,7 +249,7 @@ public final class FollowStream {
     /** Proxies that compress hold events back until a block is full, unless they may not transform the response. */
     private Response endless(Exchange exchange, Reader reader, Page page) {
         EventFraming framing = reader.framing();
-        String position = StreamPositions.before(page.next());
+        String position = reader.range().position(page.next());
         List<byte[]> body = new ArrayList<>(framing.opening());
         body.addAll(framing.events(page, position));
         body.addAll(framing.control(position, reader.cursor().at(Instant.now()), page.atEnd()));
@@ -243,7 +261,7 @@ public final class FollowStream {
     /** @param isRepeatable whether the request names a position that stays the same, so that a client may ask by an entity tag */
     private Response array(Reader reader, Page page, boolean isRepeatable) {
         boolean polls = reader.framing() == EventFraming.LONG_POLL;
-        String position = StreamPositions.before(page.next());
+        String position = reader.range().position(page.next());
         Response response = Response.empty(204);
         // A 204 says that the client is up to date.
         if (!polls || !page.events().isEmpty() || !page.atEnd()) {
@@ -293,17 +311,19 @@ public final class FollowStream {
         }
     }
 
-    private Page readFrom(String stream, StartPosition start, EventSelector selector) {
-        if (start instanceof StartPosition.AtOffset at) {
-            return read(stream, at.offset(), selector);
+    private Page readFrom(Reader reader, StartPosition start, EventSelector selector) {
+        ReadRange range = reader.range();
+        if (range.isAll() && start instanceof StartPosition.AtOffset at) {
+            return read(reader.stream(), at.offset(), selector);
         }
         long first;
         try (MachineView view = state.openView()) {
-            StreamState found = Streams.named(stream, state, view);
-            first = found.shown(Positions.uncached().first(view, found, start));
+            first = range.first(view, Streams.named(reader.stream(), state, view), start);
         }
         // Nothing is read at the end: it must have no events, even if the stream grows at this moment.
-        return start instanceof StartPosition.Latest ? new Page(List.of(), first, true) : read(stream, first, selector);
+        return start instanceof StartPosition.Latest
+                ? new Page(List.of(), first, true)
+                : range.of(read(reader.stream(), first, selector));
     }
 
     private Page read(String stream, long offset, EventSelector selector) {
@@ -347,7 +367,10 @@ public final class FollowStream {
                             new SharedReads.Position(
                                     reader.stream(), offset, reader.filters(), reader.transforms(), reader.framing()),
                             growth.count(),
-                            () -> readers.readEvents(() -> readShared(offset)))
+                            () -> readers.readEvents(() -> readPiece(offset, ReadRange.ALL)))
+                    .thenCompose(piece -> reader.range().covers(piece.oldestMicros())
+                            ? CompletableFuture.completedFuture(piece)
+                            : readers.readEvents(() -> readPiece(offset, reader.range())))
                     .whenComplete((piece, failure) -> {
                         if (failure != null || piece.hasEvents() || !piece.atEnd()) {
                             grown.leave();
@@ -374,20 +397,18 @@ public final class FollowStream {
                     .exceptionallyCompose(this::afterFailure);
         }
 
-        private SharedReads.Piece readShared(long offset) {
-            Page page = read(reader.stream(), offset, selector);
-            return reader.framing().shared(page, StreamPositions.before(page.next()));
+        private SharedReads.Piece readPiece(long offset, ReadRange range) {
+            return reader.framing().shared(range.of(read(reader.stream(), offset, selector)));
         }
 
         private List<byte[]> report(SharedReads.Piece piece) {
             reported = piece.next();
             reportedEnd = piece.atEnd();
-            List<byte[]> bytes = new ArrayList<>(List.of(piece.bytes()));
-            bytes.addAll(reader.framing()
-                    .control(
-                            StreamPositions.before(piece.next()),
-                            reader.cursor().at(Instant.now()),
-                            piece.atEnd()));
+            String position = reader.range().position(piece.next());
+            List<byte[]> events = List.of(piece.bytes());
+            List<byte[]> bytes =
+                    new ArrayList<>(piece.hasEvents() ? reader.framing().at(position, events) : events);
+            bytes.addAll(reader.framing().control(position, reader.cursor().at(Instant.now()), piece.atEnd()));
             return bytes;
         }
 

@@ -9,6 +9,7 @@ import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
+import dev.penstock.base.ports.SourceCommits;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.warnings.TransformNames;
@@ -27,11 +28,13 @@ import dev.penstock.expressions.transforms.TransformJson;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The warnings of a filter and a transform, for a request that any node serves itself. Only the leader knows the publication. A node that
@@ -45,12 +48,18 @@ public final class LeaderWarnings {
     /** The leader responds in time even if its own look at Postgres is late. */
     private static final Duration TIMEOUT = Looks.WAIT.plusSeconds(1);
 
+    /** A token does not wait longer for the clock of Postgres, and then takes that of its node. */
+    private static final long CLOCK_MILLIS = 1_000;
+
     /** Above it the leader forgets for which transforms it has read the catalog. */
     private static final int MAX_TRANSFORMS = 1_000;
 
-    /** @param tableVersion the number of the newest table version that the leader has */
-    record Answer(List<String> warnings, int tableVersion) {
-        static final Answer NONE = new Answer(List.of(), TableVersion.NONE);
+    /**
+     * @param tableVersion the number of the newest table version that the leader has
+     * @param now by the clock that gives the commit times, if the source's database has told it
+     */
+    record Answer(List<String> warnings, int tableVersion, Optional<Instant> now) {
+        static final Answer NONE = new Answer(List.of(), TableVersion.NONE, Optional.empty());
     }
 
     private record CallInFlight(String leader, CompletableFuture<JsonNode> answer) {}
@@ -58,13 +67,15 @@ public final class LeaderWarnings {
     private final Set<String> seenTransforms = ConcurrentHashMap.newKeySet();
     private final Set<CallInFlight> calls = ConcurrentHashMap.newKeySet();
     private final FilterCheck check;
+    private final SourceCommits sources;
     private final ReaderPool readers;
     private final LeaderCall leader;
 
-    public LeaderWarnings(FilterCheck check, ReaderPool readers, LeaderCall.Ports cluster) {
+    public LeaderWarnings(FilterCheck check, SourceCommits sources, ReaderPool readers, LeaderCall.Ports cluster) {
         this.check = check;
+        this.sources = sources;
         this.readers = readers;
-        this.leader = new LeaderCall(cluster, PATH, TIMEOUT, this::check);
+        this.leader = new LeaderCall(cluster, PATH, TIMEOUT, this::checkWithClock);
         cluster.leaders().onChange(this::endCallsToFormerLeaders);
     }
 
@@ -78,13 +89,15 @@ public final class LeaderWarnings {
         if (filter.equals(EventFilter.ALL) && transform.isNone()) {
             return CompletableFuture.completedFuture(Answer.NONE);
         }
-        return ask(stream, filter, transform, accepted).thenApply(answer -> {
+        return ask(stream, filter, transform, accepted, true).thenApply(answer -> {
             if (answer.has("refusal")) {
                 throw HttpFailure.invalid(answer.path("refusal").asText());
             }
             refuseRisks(answer);
             return new Answer(
-                    texts(answer, "warnings"), answer.path("table_version").asInt(TableVersion.NONE));
+                    texts(answer, "warnings"),
+                    answer.path("table_version").asInt(TableVersion.NONE),
+                    Optional.ofNullable(answer.path("now").textValue()).map(Instant::parse));
         });
     }
 
@@ -92,7 +105,7 @@ public final class LeaderWarnings {
     CompletableFuture<Void> ofLiveStream(String stream, EventFilter filter, Transform transform, List<Risk> accepted) {
         return filter.where().isEmpty() && !transform.isShaped()
                 ? CompletableFuture.completedFuture(null)
-                : ask(stream, filter, transform, accepted).thenAccept(LeaderWarnings::refuseRisks);
+                : ask(stream, filter, transform, accepted, false).thenAccept(LeaderWarnings::refuseRisks);
     }
 
     private static void refuseRisks(JsonNode answer) {
@@ -105,8 +118,8 @@ public final class LeaderWarnings {
     }
 
     private CompletableFuture<JsonNode> ask(
-            String stream, EventFilter filter, Transform transform, List<Risk> accepted) {
-        ObjectNode request = JsonNodeFactory.instance.objectNode();
+            String stream, EventFilter filter, Transform transform, List<Risk> accepted, boolean withClock) {
+        ObjectNode request = JsonNodeFactory.instance.objectNode().put("clock", withClock);
         request.set("accept", AcceptedRisks.write(accepted));
         request.put("stream", stream).put("where", filter.where());
         filter.tables().forEach(request.putArray("tables")::add);
@@ -145,6 +158,22 @@ public final class LeaderWarnings {
     /** The leader's side of a call. */
     public CompletableFuture<byte[]> respond(PeerCall call) {
         return leader.respond(call);
+    }
+
+    private CompletableFuture<JsonNode> checkWithClock(JsonNode request) {
+        if (!request.path("clock").asBoolean()) {
+            return check(request);
+        }
+        CompletableFuture<Optional<Instant>> clock = readers.read(
+                        () -> sources.now(request.path("stream").asText()))
+                .thenCompose(asked -> asked)
+                .handle((time, unavailable) -> Optional.ofNullable(time))
+                .completeOnTimeout(Optional.empty(), CLOCK_MILLIS, TimeUnit.MILLISECONDS);
+        return check(request)
+                .thenCompose(answer -> clock.thenApply(time -> {
+                    time.ifPresent(now -> ((ObjectNode) answer).put("now", now.toString()));
+                    return answer;
+                }));
     }
 
     /**

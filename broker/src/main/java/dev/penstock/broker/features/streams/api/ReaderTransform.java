@@ -44,7 +44,10 @@ record ReaderTransform(
                             + " 'body' leaves out; put the condition into the token");
         }
         return new ReaderTransforms(
-                granted, asked, exchange.token().map(StreamToken::tableVersion).orElse(TableVersion.NONE));
+                granted,
+                asked,
+                exchange.token().map(StreamToken::tableVersion).orElse(TableVersion.NONE),
+                exchange.token().filter(StreamToken::hidesUnmatched).isPresent());
     }
 
     private static JsonNode object(String text) {

@@ -37,11 +37,12 @@ final class SharedReads {
     /**
      * Events of a stream as they are sent.
      *
-     * @param bytes empty without events
+     * @param bytes empty without events, and without their position, which differs between readers
      * @param next offset of the first event behind them
      * @param atEnd whether there were no more
+     * @param oldestMicros the earliest commit time among the events
      */
-    record Piece(byte[] bytes, boolean hasEvents, long next, boolean atEnd) {}
+    record Piece(byte[] bytes, boolean hasEvents, long next, boolean atEnd, long oldestMicros) {}
 
     /** @param growths of the stream that the read is sure to have seen */
     private record Read(long growths, long beginNanos, CompletableFuture<Piece> piece) {

@@ -16,6 +16,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.broker.http.auth.Scope;
+import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codec;
 import dev.penstock.broker.http.bind.Codecs;
@@ -49,7 +50,8 @@ public record StreamApi(
         StreamRetention retention,
         ReaderPool readers,
         FollowStream follow,
-        LeaderWarnings warnings) {
+        LeaderWarnings warnings,
+        StreamTokens tokens) {
 
     public static final Api API = new Api("streams", "The stored events of each source, to read, search and follow.");
 
@@ -170,11 +172,11 @@ public record StreamApi(
     private CompletableFuture<Response> admitted(Exchange exchange, FollowStream.Query query) {
         List<Risk> accepted = query.accepted();
         if (exchange.token().isPresent() || query.position(exchange.request()) instanceof StartPosition.AtOffset) {
-            return follow.handle(exchange, query);
+            return follow.handle(exchange, query, tokens);
         }
         return warnings.ofLiveStream(
                         query.stream(), query.filter(), query.transform().asked(), accepted)
-                .thenComposeAsync(checked -> follow.handle(exchange, query), exchange.executor());
+                .thenComposeAsync(checked -> follow.handle(exchange, query, tokens), exchange.executor());
     }
 
     private Reply<StreamList> list(Identity identity) {

@@ -18,7 +18,20 @@ final class StreamPositions {
      */
     private static final String BEFORE_FIRST = "-000000000000001";
 
+    /** Stands between an offset and the proof of a {@link ReadRange}. */
+    private static final char BEFORE_PROOF = '_';
+
     private StreamPositions() {}
+
+    static String suffix(String proof) {
+        return BEFORE_PROOF + proof;
+    }
+
+    /** Returns an empty text for a position without a proof. */
+    static String proofIn(String position) {
+        int at = position.indexOf(BEFORE_PROOF);
+        return at < 0 ? "" : position.substring(at + 1);
+    }
 
     /** The position of a client that needs the event at {@code next} next. */
     static String before(long next) {
@@ -26,7 +39,9 @@ final class StreamPositions {
     }
 
     /** Returns where a client with this position continues. */
-    static StartPosition parse(String position) {
+    static StartPosition parse(String text) {
+        int at = text.indexOf(BEFORE_PROOF);
+        String position = at > 0 ? text.substring(0, at) : text;
         return switch (position) {
             case BEGINNING -> new StartPosition.Earliest();
             case END -> new StartPosition.Latest();

@@ -36,7 +36,8 @@ public record StreamRoutes(
         StreamEnd end = new StreamEnd(state, growth, caughtUp);
         FollowStream follow =
                 new FollowStream(pages, state, growth, end, readers, current.contact(), FollowStream.HEARTBEAT);
-        List<Route> routes = new ArrayList<>(new StreamApi(state, retention, readers, follow, warnings).routes());
+        List<Route> routes =
+                new ArrayList<>(new StreamApi(state, retention, readers, follow, warnings, tokens).routes());
         routes.add(new TokenApi(tokens, state, warnings, readers).route());
         routes.addAll(new EventApi(pages, search, state, growth, end, readers, current).routes());
         routes.add(new EndApi(state, ends).route());

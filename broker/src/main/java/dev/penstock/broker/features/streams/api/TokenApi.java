@@ -15,6 +15,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.StreamToken;
 import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.auth.TokenStart;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Default;
 import dev.penstock.broker.http.bind.Doc;
@@ -30,6 +31,7 @@ import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,6 +59,15 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
             @Doc("What the token shows of each event.") @As(TransformCodec.class)
             Optional<Transform> transform,
 
+            @Doc(
+                    "The first event that the token shows: `earliest`, an offset or a time. By default it begins at its creation, or where the page's earlier token began.")
+            @As(StartPositions.class)
+            Optional<StartPosition> start,
+
+            @Doc("Leaves out the old values of a row that enters the filter, except those that the filter compares.")
+            @Default("true")
+            boolean hideUnmatched,
+
             @Doc("The risks to run on purpose, which are otherwise refused.") @JsonInclude(NON_EMPTY)
             List<Risk> accept) {}
 
@@ -81,7 +92,8 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
             Exchange exchange, String stream, CreateStreamTokenRequest request) {
         Transform transform = request.transform().orElse(Transform.NONE);
         EventFilter filter = ImpliedActions.of(checked(request.filter().orElse(EventFilter.ALL)), transform);
-        Instant expires = tokens.now().plus(request.expiresIn()).truncatedTo(ChronoUnit.MILLIS);
+        Instant asked = tokens.now();
+        Instant expires = asked.plus(request.expiresIn()).truncatedTo(ChronoUnit.MILLIS);
         ApiKey maker =
                 exchange.key().orElseThrow(() -> new IllegalStateException("expected a key that this node looked at"));
         // Readers share their reads only if their tokens are alike, so a token has no version that it does not need.
@@ -105,10 +117,28 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
                                             expires,
                                             version,
                                             true,
-                                            request.accept().contains(Risk.MISSING_OLD_VALUES)));
+                                            request.accept().contains(Risk.MISSING_OLD_VALUES),
+                                            request.hideUnmatched()
+                                                    && !filter.where().isEmpty(),
+                                            start(request, found.now().orElse(asked))));
                             return Reply.of(201, new IssuedToken(text, expires, found.warnings()))
                                     .with("Cache-Control", "no-store");
                         }));
+    }
+
+    private static TokenStart start(CreateStreamTokenRequest request, Instant now) {
+        return switch (request.start().orElseGet(StartPosition.Latest::new)) {
+            case StartPosition.Earliest _ -> TokenStart.EARLIEST;
+            case StartPosition.Latest _ ->
+                new TokenStart(
+                        0,
+                        ChronoUnit.MICROS.between(Instant.EPOCH, now),
+                        request.start().isEmpty());
+            case StartPosition.AtOffset at -> new TokenStart(at.offset(), 0, false);
+            case StartPosition.AtTime at -> new TokenStart(0, at.micros(), false);
+            case StartPosition.AtLsn _ ->
+                throw HttpFailure.invalid("expected earliest, latest, an offset or a time as the 'start' of a token");
+        };
     }
 
     private String issue(ApiKey maker, StreamToken token) {

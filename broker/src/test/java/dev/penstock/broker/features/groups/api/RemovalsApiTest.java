@@ -113,7 +113,10 @@ class RemovalsApiTest extends OnTestNode {
         create("misspelt", "record.stauts == `paid`", "");
         call(201, "POST", "/v1/groups", "{'name':'mails','filter':{'where':'" + PAID + "'}}");
         String token = call(
-                        201, "POST", "/v1/streams/main/tokens", "{'filter':{'tables':['*.*'],'where':'" + PAID + "'}}")
+                        201,
+                        "POST",
+                        "/v1/streams/main/tokens",
+                        "{'start':'earliest','filter':{'tables':['*.*'],'where':'" + PAID + "'}}")
                 .get("token")
                 .asText();
         leave();

@@ -57,7 +57,7 @@ class TablePatternsApiTest extends OnTestNode {
     @Test
     void shouldFollowAStreamByAPatternWithinThatOfItsToken() throws IOException {
         haveTenants();
-        String token = post("/v1/streams/main/tokens", "{" + TENANTS + "}")
+        String token = post("/v1/streams/main/tokens", "{'start':'earliest'," + TENANTS + "}")
                 .get("token")
                 .asText();
 

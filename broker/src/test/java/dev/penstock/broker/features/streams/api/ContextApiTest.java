@@ -77,7 +77,7 @@ class ContextApiTest extends OnTestNode {
 
     private JsonNode browse(String granted, String query) throws IOException {
         String all = "'filter':{'tables':['*.*'],'actions':['insert','update','delete','message']}";
-        String token = ok(post(STREAM + "/tokens", "{" + all + ",'transform':" + granted + "}"))
+        String token = ok(post(STREAM + "/tokens", "{'start':'earliest'," + all + ",'transform':" + granted + "}"))
                 .get("token")
                 .asText();
         return ok(client.send("GET " + STREAM + "?token=" + token + query + " HTTP/1.1\r\nHost: n\r\n\r\n")

@@ -149,7 +149,13 @@ class DurableStreamsTest extends OnTestNode {
         Response.Feed feed = follow
         .new Following(
                 new FollowStream.Reader(
-                        "main", EventFraming.SSE, none, false, ReaderTransforms.NONE, new StreamCursor(0)),
+                        "main",
+                        EventFraming.SSE,
+                        none,
+                        false,
+                        ReaderTransforms.NONE,
+                        new StreamCursor(0),
+                        ReadRange.ALL),
                 0,
                 false,
                 Runnable::run);

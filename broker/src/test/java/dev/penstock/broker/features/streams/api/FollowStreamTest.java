@@ -315,7 +315,8 @@ class FollowStreamTest extends OnTestNode {
                 List.of(ReaderFilter.of(filter)),
                 false,
                 ReaderTransforms.NONE,
-                new StreamCursor(0));
+                new StreamCursor(0),
+                ReadRange.ALL);
     }
 
     /** The cursor depends on the time. */

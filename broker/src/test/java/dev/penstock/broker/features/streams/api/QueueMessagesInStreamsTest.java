@@ -10,6 +10,7 @@ import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.StreamToken;
 import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.auth.TokenStart;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.TableVersion;
@@ -57,7 +58,15 @@ class QueueMessagesInStreamsTest extends OnTestNode {
                 + tokens.issue(
                         reader,
                         new StreamToken(
-                                "main", EventFilter.ALL, Transform.NONE, expires, TableVersion.NONE, true, false));
+                                "main",
+                                EventFilter.ALL,
+                                Transform.NONE,
+                                expires,
+                                TableVersion.NONE,
+                                true,
+                                false,
+                                false,
+                                TokenStart.EARLIEST));
     }
 
     private RawClient.RawResponse asBrowser(String query) throws IOException {
@@ -101,7 +110,8 @@ class QueueMessagesInStreamsTest extends OnTestNode {
     void shouldShowThemWhereTheFilterOfAKeyOrTokenNamesThem() throws IOException {
         assertThat(read(TestNode.READER, "?offset=-1")).contains("greeting").doesNotContain("salary", "letter");
         assertThat(read(TestNode.READER, "?actions=message")).contains("salary", "letter");
-        assertThat(asBrowser(token("{\"filter\":{\"actions\":[\"message\"]}}")).text())
+        assertThat(asBrowser(token("{\"start\":\"earliest\",\"filter\":{\"actions\":[\"message\"]}}"))
+                        .text())
                 .contains("salary", "letter");
     }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class SharedReadsTest {
     private static final Position AT_SEVEN =
             new Position("main", 7, List.of(), ReaderTransforms.NONE, EventFraming.SSE);
-    private static final Piece NOTHING = new Piece(new byte[0], false, 7, true);
-    private static final Piece SOMETHING = new Piece(new byte[] {1}, true, 8, true);
+    private static final Piece NOTHING = new Piece(new byte[0], false, 7, true, Long.MAX_VALUE);
+    private static final Piece SOMETHING = new Piece(new byte[] {1}, true, 8, true, 1);
 
     private final AtomicLong nanos = new AtomicLong();
     private final SharedReads shared = new SharedReads(nanos::get);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StreamTokensTest extends OnTestNode {
 
     private static final String STREAM = "/v1/streams/main";
-    private static final String ALL_TABLES = "{\"filter\":{\"tables\":[\"*.*\"]}}";
+    private static final String ALL_TABLES = "{\"start\":\"earliest\",\"filter\":{\"tables\":[\"*.*\"]}}";
 
     private String token(String authorization, String body) throws IOException {
         RawClient.RawResponse response = client.call("POST", STREAM + "/tokens", authorization, body);
@@ -130,7 +130,9 @@ class StreamTokensTest extends OnTestNode {
     void shouldShowWhatTheTokensFilterLetsThrough() throws IOException {
         haveOrders();
         String query = "token="
-                + token(TestNode.READER, "{\"filter\":{\"tables\":[\"*.*\"],\"where\":\"record.amount > 10\"}}");
+                + token(
+                        TestNode.READER,
+                        "{\"start\":\"earliest\",\"filter\":{\"tables\":[\"*.*\"],\"where\":\"record.amount > 10\"}}");
 
         assertThat(get(STREAM + "?offset=-1&" + query).text())
                 .contains("\"id\":1,", "\"id\":2,")

@@ -50,7 +50,7 @@ class TransformedStreamsApiTest extends OnTestNode {
 
     private String token(String members) throws IOException {
         String filter = members.contains("'filter'") ? "" : "'filter':{'tables':['*.*']},";
-        return post(STREAM + "/tokens", "{" + filter + members + "}")
+        return post(STREAM + "/tokens", "{'start':'earliest'," + filter + members + "}")
                 .get("token")
                 .asText();
     }

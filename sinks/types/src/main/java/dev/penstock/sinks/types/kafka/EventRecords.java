@@ -11,6 +11,7 @@ import dev.penstock.sinks.types.kafka.RecordRules.Envelope;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.WithheldChanges;
 import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,6 +101,11 @@ final class EventRecords {
         }
         EventParts parts = new EventParts(event);
         if (!parts.hasOldValues() || (rules.key().isEmpty() && Arrays.equals(parts.oldKey(), event.key()))) {
+            return Optional.empty();
+        }
+        // The filter did not select the old row, and what is left of it could name the record of another one.
+        if (rules.key().isPresent()
+                && !parts.get("metadata").member(WithheldChanges.MEMBER).texts().isEmpty()) {
             return Optional.empty();
         }
         try {
