@@ -39,6 +39,9 @@ final class Database implements AutoCloseable {
                 return null;
             end $$""";
 
+    /** The user that the context of each transaction names. */
+    static final String STAFF = "the-clerk";
+
     private final TestPostgres postgres;
     private final String name;
     private final Connection connection;
@@ -75,7 +78,8 @@ final class Database implements AutoCloseable {
     /** A statement may end with a comment. */
     void commit(List<String> statements) throws SQLException {
         try {
-            execute("begin; " + String.join("\n; ", statements) + "\n; commit");
+            execute("begin; select pg_logical_emit_message(true, 'penstock:context', '{\"user\":\"" + STAFF + "\"}'); "
+                    + String.join("\n; ", statements) + "\n; commit");
         } catch (SQLException e) {
             execute("rollback");
             throw e;

@@ -33,6 +33,15 @@ final class Findings {
         LASTING_VALUES,
         LASTING_VALUES_PRESENT,
         EVENTS_WITHOUT_SECRET,
+        /** Updates that a reader has got without the old values of a row that it did not select. */
+        ENTERED_ROWS,
+        /** Dead letters of a failed filter that the key of a consumer has listed. */
+        UNDECIDED_LETTERS,
+        /** Changes from before a token that its filter selects. */
+        CHANGES_BEFORE_TOKENS,
+        EVENTS_OF_TOKENS,
+        EVENTS_WITHOUT_CONTEXT,
+        BACKFILLED_ROWS,
         COMPARED_ROWS
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A group that was created, and what it has got. One thread. */
 final class Reader {
@@ -17,14 +18,19 @@ final class Reader {
     final List<JsonNode> messages = new ArrayList<>();
 
     final List<JsonNode> deadLetters = new ArrayList<>();
+    /** Its dead letters, as the key of its consumer has got them. */
+    final List<JsonNode> listedByConsumer = new ArrayList<>();
+
     private final Api api;
+    private final String consumerKey;
     private final String path;
     private final long startOffset;
     private final long lastChangeBefore;
     private final Map<String, Object> wait = new HashMap<>(Map.of("timeout", "250ms"));
 
-    Reader(Api api, Wish wish, JsonNode group, long lastChangeBefore) {
+    Reader(Api api, String consumerKey, Wish wish, JsonNode group, long lastChangeBefore) {
         this.api = api;
+        this.consumerKey = consumerKey;
         this.wish = wish;
         this.path = "groups/" + group.path("name").asText();
         this.startOffset = Long.parseLong(group.path("start_offset").asText());
@@ -70,6 +76,15 @@ final class Reader {
         JsonNode listed = api.get(path + "/dead-letters?events=true&limit=100").path("dead_letters");
         if (!listed.isEmpty()) {
             listed.forEach(deadLetters::add);
+            for (String list : List.of("/dead-letters?", "/messages?state=dead&")) {
+                String page = api.getAs(Optional.of(consumerKey), path + list + "events=true&limit=100")
+                        .body();
+                Api.JSON
+                        .readTree(page)
+                        .valueStream()
+                        .flatMap(JsonNode::valueStream)
+                        .forEach(listedByConsumer::add);
+            }
             JsonNode deleted = api.delete(path + "/dead-letters?max=" + listed.size());
             assertThat(deleted.path("dropped").asInt()).isEqualTo(listed.size());
         }

@@ -8,6 +8,7 @@ import dev.penstock.testkit.Schema;
 import dev.penstock.testkit.Seed;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The judge of rows. Each seed draws a {@link Story}, which a {@link Trial} plays while a trigger records each change. The {@link Verdict} holds
- * the {@link ValueLaw}, the {@link SelectionLaw} and the {@link CopyLaw} against that record. {@code -Dpenstock.seeds=200} runs more seeds.
+ * the {@link ValueLaw}, the {@link SelectionLaw}, the {@link RecipientLaw} and the {@link CopyLaw} against that record. {@code -Dpenstock.seeds=200} runs more seeds.
  */
 @Tag("slow")
 class RowValuesIT {
@@ -38,8 +39,10 @@ class RowValuesIT {
             int version = Integer.parseInt(cluster.postgres()
                     .query("select current_setting('server_version_num')::int / 10000")
                     .getFirst());
+            String consumerKey =
+                    cluster.client().createKey("consumer", List.of("consume")).token();
             for (long seed : seeds) {
-                threads.execute(() -> play(cluster, seed, version, findings));
+                threads.execute(() -> play(cluster, consumerKey, seed, version, findings));
             }
         }
 
@@ -50,9 +53,10 @@ class RowValuesIT {
         }
     }
 
-    private static void play(TestCluster cluster, long seed, int postgresVersion, Findings findings) {
+    private static void play(
+            TestCluster cluster, String consumerKey, long seed, int postgresVersion, Findings findings) {
         String name = "seed" + Long.toUnsignedString(seed);
-        try (Trial trial = new Trial(cluster, name, Story.draw(seed, postgresVersion), findings)) {
+        try (Trial trial = new Trial(cluster, consumerKey, name, Story.draw(seed, postgresVersion), findings)) {
             trial.run();
         } catch (Exception | AssertionError e) {
             LOG.warn("The trial of the seed {} has failed", seed, e);
@@ -74,6 +78,12 @@ class RowValuesIT {
                 findings, Count.LASTING_VALUES_PRESENT, Math.max(seeds, findings.total(Count.LASTING_VALUES) * 4 / 5));
         requireAtLeast(findings, Count.EVENTS_WITHOUT_SECRET, seeds);
         requireAtLeast(findings, Count.COMPARED_ROWS, seeds / 2);
+        requireAtLeast(findings, Count.CHANGES_BEFORE_TOKENS, seeds);
+        requireAtLeast(findings, Count.EVENTS_OF_TOKENS, seeds);
+        requireAtLeast(findings, Count.EVENTS_WITHOUT_CONTEXT, seeds);
+        requireAtLeast(findings, Count.BACKFILLED_ROWS, seeds / 4);
+        requireAtLeast(findings, Count.ENTERED_ROWS, seeds / 50);
+        requireAtLeast(findings, Count.UNDECIDED_LETTERS, seeds / 50);
         // Few readers are cured, so only a long run is sure to have some.
         requireAtLeast(findings, Count.CURED_READERS, seeds / 50);
     }

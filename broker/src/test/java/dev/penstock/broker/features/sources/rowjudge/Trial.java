@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Plays a story with a database and a source of its own, and asks for the {@link Verdict}. One thread. */
@@ -24,12 +25,16 @@ final class Trial implements AutoCloseable {
     private final Source source;
     private final Map<Table, TableHistory> histories = new LinkedHashMap<>();
     private final List<Reader> readers = new ArrayList<>();
+    private final Map<Reader, Page> pages = new LinkedHashMap<>();
+    private final List<Reader> bystanders = new ArrayList<>();
+    private final String consumerKey;
 
     /** The later steps expect that each statement has succeeded, so they are left out after one has failed. */
     private boolean hasFailed;
 
-    Trial(TestCluster cluster, String name, Story story, Findings findings) throws SQLException {
+    Trial(TestCluster cluster, String consumerKey, String name, Story story, Findings findings) throws SQLException {
         this.story = story;
+        this.consumerKey = consumerKey;
         this.findings = findings;
         this.api = new Api(cluster);
         this.database = new Database(cluster.postgres(), name, story.publication());
@@ -43,23 +48,55 @@ final class Trial implements AutoCloseable {
             database.execute(table.publishing());
         }
         source.add(database);
+        Table first = story.firstTables().getFirst();
+        Reader partner = createBystander(
+                "partner", first, Map.of("transform", Map.of("include", Map.of(first.qualifiedName(), List.of("id")))));
         for (Step step : story.steps()) {
             if (!hasFailed || step instanceof Step.Resume) {
                 take(step);
             }
         }
         source.catchUp(database);
+        if (first.key().isPrimary()) {
+            Reader copy = createBystander("copy", first, Map.of("backfill", true));
+            copy.finish();
+            copy.messages.forEach(_ -> findings.count(Count.BACKFILLED_ROWS));
+        }
+        partner.finish();
         readers.forEach(Reader::finish);
-        judge();
+        renewPages();
+        judge(partner);
     }
 
-    private void judge() throws IOException, SQLException {
+    /** Creates a group that names a table and no actions. */
+    private Reader createBystander(String name, Table table, Map<String, Object> more) throws IOException {
+        Map<String, Object> request = new LinkedHashMap<>(more);
+        request.putAll(Map.of(
+                "name",
+                source.name + "-" + name,
+                "stream",
+                source.name,
+                "filter",
+                Map.of("tables", List.of(table.qualifiedName()))));
+        Wish wish = new Wish(table, Condition.NONE, "", List.of(), Wish.Format.NATIVE, false, false, Wish.Cure.NONE);
+        bystanders.add(new Reader(api, consumerKey, wish, api.post("groups", request), 0));
+        return bystanders.getLast();
+    }
+
+    private void renewPages() throws IOException {
+        for (Page page : pages.values()) {
+            page.renew();
+        }
+    }
+
+    private void judge(Reader partner) throws IOException, SQLException {
         Verdict verdict = new Verdict(story.seed(), findings, database, new Ledger(database.changes(), source.events));
         histories.values().forEach(verdict::judgeStream);
+        verdict.judgePartner(partner, history(partner.wish.table()));
         for (Reader reader : readers) {
             // A story that has failed may not have created the table.
             if (!verdict.ledger().changesOf(reader.wish.table()).isEmpty()) {
-                verdict.judge(reader, history(reader.wish.table()));
+                verdict.judge(reader, Optional.ofNullable(pages.get(reader)), history(reader.wish.table()));
             }
         }
     }
@@ -78,6 +115,7 @@ final class Trial implements AutoCloseable {
                 for (Reader reader : readers) {
                     reader.receive();
                 }
+                renewPages();
             }
         }
     }
@@ -136,7 +174,9 @@ final class Trial implements AutoCloseable {
         }
         if (response.isSuccess()) {
             findings.count(Count.CREATED_READERS);
-            readers.add(new Reader(api, wish, response.body(), database.lastChange()));
+            Reader reader = new Reader(api, consumerKey, wish, response.body(), database.lastChange());
+            readers.add(reader);
+            Page.open(api, source.name, wish, database.lastChange()).ifPresent(page -> pages.put(reader, page));
         } else {
             findings.count(Count.REFUSED_READERS);
             assertThat(response.status())
@@ -198,6 +238,9 @@ final class Trial implements AutoCloseable {
         try (database) {
             for (Reader reader : readers) {
                 reader.delete();
+            }
+            for (Reader bystander : bystanders) {
+                bystander.delete();
             }
             source.delete();
         }

@@ -85,7 +85,11 @@ record ValueLaw(Subject subject) {
         boolean isNativeUpdate = delivery.action().equals("update") && event.has("metadata");
         if (isNativeUpdate && event.path("changes").has(name) && !isChanged) {
             report("changes has a column that is unchanged", delivery, name);
-        } else if (isNativeUpdate && !event.path("changes").has(name) && isChanged && (isWhole || name.equals("id"))) {
+        } else if (isNativeUpdate
+                && !event.path("changes").has(name)
+                && !names(event.at("/metadata/changes_withheld"), name)
+                && isChanged
+                && (isWhole || name.equals("id"))) {
             report("changes lacks an old value that Postgres has sent", delivery, name);
         }
     }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources.rowjudge;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /** Holds the laws against the record of the trigger, when the source and all readers have finished. */
 record Verdict(long seed, Findings findings, Database database, Ledger ledger) {
@@ -14,7 +15,12 @@ record Verdict(long seed, Findings findings, Database database, Ledger ledger) {
         }
     }
 
-    void judge(Reader reader, TableHistory history) throws SQLException, IOException {
+    void judgePartner(Reader partner, TableHistory history) {
+        RecipientLaw.checkPartner(
+                new Subject(seed, findings, ledger, history, "a group that includes the key"), partner.messages);
+    }
+
+    void judge(Reader reader, Optional<Page> page, TableHistory history) throws SQLException, IOException {
         Wish wish = reader.wish;
         Subject subject = new Subject(seed, findings, ledger, history, reader.toString());
         Selection selection = new Selection(
@@ -31,6 +37,9 @@ record Verdict(long seed, Findings findings, Database database, Ledger ledger) {
             inbox.deadLetter(change).ifPresent(letter -> values.checkSecret(change, letter));
         }
         new SelectionLaw(subject, selection, inbox).check();
+        RecipientLaw recipients = new RecipientLaw(subject, selection);
+        recipients.check(inbox);
+        page.ifPresent(recipients::check);
         CopyLaw copies = new CopyLaw(subject, selection, inbox);
         if (copies.applies()) {
             copies.check(database.rows(wish.table(), wish.condition()));

@@ -19,6 +19,7 @@ record Violation(long seed, Law law, String kind, String lines) {
         APPLICATION,
         VALUES,
         SELECTION,
+        RECIPIENTS,
         COPIES
     }
 

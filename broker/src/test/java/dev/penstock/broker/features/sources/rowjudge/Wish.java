@@ -54,14 +54,18 @@ record Wish(
         return format == Format.NATIVE && actions.contains("delete") && (where.isEmpty() || removesUnmatched);
     }
 
-    Map<String, Object> request(String name, String stream) {
+    Map<String, Object> filter() {
         Map<String, Object> filter = new LinkedHashMap<>();
         filter.put("tables", List.of(table.qualifiedName()));
         filter.put("actions", actions);
         if (!where.isEmpty()) {
             filter.put("where", where);
         }
-        Map<String, Object> request = new LinkedHashMap<>(Map.of("name", name, "stream", stream, "filter", filter));
+        return filter;
+    }
+
+    Map<String, Object> request(String name, String stream) {
+        Map<String, Object> request = new LinkedHashMap<>(Map.of("name", name, "stream", stream, "filter", filter()));
         request.put("start", isFromEarliest ? "earliest" : "latest");
         if (format == Format.ROW) {
             request.put("transform", Map.of("format", "row"));
