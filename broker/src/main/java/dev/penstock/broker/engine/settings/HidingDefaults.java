@@ -1,5 +1,7 @@
 package dev.penstock.broker.engine.settings;
 
+import dev.penstock.storage.model.FeatureSupport;
+import dev.penstock.storage.model.Feature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,15 +35,14 @@ public final class HidingDefaults {
     }
 
     /**
-     * Returns the change of the wanted fields that writes the defaults. It does so at any feature level, because a node keeps the fields that
-     * it does not know, and a consumer that is created during an upgrade must not stay without them.
+     * Returns the change of the wanted fields that writes the defaults. A consumer that is created during an upgrade lacks the one for old
+     * values, as those of the release before do, and an alert names it afterwards.
      *
      * @param before empty for a new consumer
      */
-    public static TaggedFields of(Optional<GroupConfig> before, GroupConfig wanted) {
+    public static TaggedFields of(Optional<GroupConfig> before, GroupConfig wanted, FeatureSupport cluster) {
         TaggedFields change = TaggedFields.NONE;
-        if (leavesOldValuesOpen(wanted)
-                && before.filter(HidingDefaults::leavesOldValuesOpen).isEmpty()) {
+        if (cluster.supports(Feature.SOURCE_DEFINITIONS) && leavesOldValuesOpen(wanted) && before.filter(HidingDefaults::leavesOldValuesOpen).isEmpty()) {
             change = change.with(GroupSettings.HIDE_UNMATCHED.tag(), bytes(BooleanNode.TRUE));
         }
         if (leavesContextOpen(wanted)

@@ -121,7 +121,7 @@ public final class GroupWriter {
     private GroupCommand.CreateGroup checked(String name, String stream, StartPosition start, GroupConfig wanted) {
         try (MachineView view = state.openView()) {
             GroupConfig config = wanted.withSettings(wanted.settings()
-                    .changedBy(HidingDefaults.of(view.group(name).map(GroupState::config), wanted)));
+                    .changedBy(HidingDefaults.of(view.group(name).map(GroupState::config), wanted, state)));
             GroupFilter.compile(config);
             StreamState of = Streams.named(stream, state, view);
             if (view.group(name).isEmpty()) {
@@ -197,7 +197,7 @@ public final class GroupWriter {
         return kindOf(group) == ConsumerKind.PULSE
                 ? change
                 : change.withSettings(change.settings()
-                        .followedBy(HidingDefaults.of(Optional.of(group.config()), change.applyTo(group.config()))));
+                        .followedBy(HidingDefaults.of(Optional.of(group.config()), change.applyTo(group.config()), state)));
     }
 
     private Command command(GroupState group, GroupChange wanted, Function<GroupState, GroupParts> parts) {
