@@ -15,10 +15,11 @@ final class TimerCodec {
 
     static final int FLAGS = TIMER | EXTENDED;
 
-    /** The switches of a control. The second one has feature level 11. */
+    /** The switches of a control. The second one has feature level 11, and the third one 12. */
     private static final int PAUSED = 1;
 
     private static final int SKIPS_LATE = 2;
+    private static final int LIMIT_CHOSEN = 4;
 
     private TimerCodec() {}
 
@@ -38,7 +39,9 @@ final class TimerCodec {
         if (flags(timer) != TIMER) {
             TimerControl control = timer.control();
             out.varint(control.maxOverdueMillis())
-                    .u8((control.paused() ? PAUSED : 0) | (control.skipsLate() ? SKIPS_LATE : 0));
+                    .u8((control.paused() ? PAUSED : 0)
+                            | (control.skipsLate() ? SKIPS_LATE : 0)
+                            | (control.isLimitChosen() ? LIMIT_CHOSEN : 0));
             out.varint(control.round()).varint(control.dismissedBelow());
         }
     }
@@ -70,11 +73,16 @@ final class TimerCodec {
     private static TimerControl readControl(ByteReader in) {
         long limitMillis = in.varint();
         int switches = in.u8();
-        if ((switches & ~(PAUSED | SKIPS_LATE)) != 0) {
-            throw new UnknownFormatException("the switches of a timer", switches, "0 to 3");
+        if ((switches & ~(PAUSED | SKIPS_LATE | LIMIT_CHOSEN)) != 0) {
+            throw new UnknownFormatException("the switches of a timer", switches, "0 to 7");
         }
         return new TimerControl(
-                limitMillis, (switches & PAUSED) != 0, in.varint(), in.varint(), (switches & SKIPS_LATE) != 0);
+                limitMillis,
+                (switches & PAUSED) != 0,
+                in.varint(),
+                in.varint(),
+                (switches & SKIPS_LATE) != 0,
+                (switches & LIMIT_CHOSEN) != 0);
     }
 
     private static Timer.Settings readSettings(ByteReader in) {

@@ -321,6 +321,12 @@ public enum CommandType {
                     SourceDefinitionCodec.write(out.text(c.source()), c.removed()), c.added()),
             in -> new Command.ChangeDefinition(
                     in.text(), SourceDefinitionCodec.read(in), SourceDefinitionCodec.read(in))),
+    ORDER_GROUP(
+            102,
+            Feature.SOURCE_DEFINITIONS,
+            GroupCommand.OrderGroup.class,
+            GroupCodec::writeOrder,
+            GroupCodec::readOrder),
     RECORD_SINK(
             87, Feature.SINK_RECORDS, GroupCommand.RecordSink.class, GroupCodec::writeRecord, GroupCodec::readRecord),
     APPEND_VERSIONS(

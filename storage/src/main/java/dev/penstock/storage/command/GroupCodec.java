@@ -87,6 +87,16 @@ final class GroupCodec {
         return new GroupCommand.SeekWithSettings(readSeek(in), ModelCodec.readFields(in));
     }
 
+    static void writeOrder(ByteWriter out, GroupCommand.OrderGroup c) {
+        out.zigzag(c.groupId()).zigzag(c.generation()).zigzag(c.planVersion()).rising(c.offsets(), 0);
+        ReplayCommandCodec.writeOrders(out, c.orders());
+    }
+
+    static GroupCommand.OrderGroup readOrder(ByteReader in) {
+        return new GroupCommand.OrderGroup(
+                in.integer(), in.zigzag(), in.zigzag(), in.rising(0), ReplayCommandCodec.readOrders(in));
+    }
+
     /** Reads the body of a retired tag as the command that has the same effect. */
     static GroupCommand readRetired(int tag, ByteReader in) {
         return switch (tag) {

@@ -3,11 +3,13 @@ package dev.penstock.storage.command;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookPart;
+import java.util.List;
 import java.util.SortedMap;
 
 /** Commands that create, change, seek and delete groups. */
@@ -62,6 +64,24 @@ public sealed interface GroupCommand extends Command {
 
     /** Seeks the group, and changes further settings if that succeeds. Repeated: refused, as the seek is. */
     record SeekWithSettings(SeekGroup seek, TaggedFields settings) implements GroupCommand {}
+
+    /**
+     * Makes an unordered group ordered, and gives its unsettled messages their keys. It is refused if it lacks a message whose event is in the
+     * log, and ignores those that are settled by now. Repeated: refused, because the plan version has changed.
+     *
+     * @param offsets rising
+     * @param orders one for each offset
+     */
+    record OrderGroup(int groupId, long generation, long planVersion, long[] offsets, List<KeyOrder> orders)
+            implements GroupCommand {
+
+        /** A group with more unsettled messages must settle some first. */
+        public static final int MAX_MESSAGES = 10_000;
+
+        public OrderGroup {
+            orders = List.copyOf(orders);
+        }
+    }
 
     /**
      * Changes a group's configuration, pause or tags, each independently of the others. A change that plans depend on

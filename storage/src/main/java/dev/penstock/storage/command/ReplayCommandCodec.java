@@ -4,6 +4,7 @@ import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.ReplayCodec;
 import dev.penstock.storage.model.KeyOrder;
+import java.util.List;
 
 /** Codec of the commands of replays. */
 final class ReplayCommandCodec {
@@ -36,14 +37,22 @@ final class ReplayCommandCodec {
     static void writeFeed(ByteWriter out, ReplayCommand.FeedReplay c) {
         out.zigzag(c.groupId()).zigzag(c.id()).zigzag(c.planVersion());
         out.zigzag(c.previous()).zigzag(c.next()).rising(c.offsets(), 0);
-        out.varint(c.orders().size());
-        for (KeyOrder order : c.orders()) {
+        writeOrders(out, c.orders());
+        out.flag(c.isLast());
+    }
+
+    static void writeOrders(ByteWriter out, List<KeyOrder> orders) {
+        out.varint(orders.size());
+        for (KeyOrder order : orders) {
             out.zigzag(order.key())
                     .zigzag(order.oldKey())
                     .zigzag(order.subject())
                     .zigzag(order.thirdKey());
         }
-        out.flag(c.isLast());
+    }
+
+    static List<KeyOrder> readOrders(ByteReader in) {
+        return in.list("keys", MIN_ORDER_BYTES, () -> new KeyOrder(in.zigzag(), in.zigzag(), in.zigzag(), in.zigzag()));
     }
 
     static ReplayCommand.FeedReplay readFeed(ByteReader in) {
@@ -54,10 +63,7 @@ final class ReplayCommandCodec {
                 in.zigzag(),
                 in.zigzag(),
                 in.rising(0),
-                in.list(
-                        "keys",
-                        MIN_ORDER_BYTES,
-                        () -> new KeyOrder(in.zigzag(), in.zigzag(), in.zigzag(), in.zigzag())),
+                readOrders(in),
                 in.flag("last step"));
     }
 

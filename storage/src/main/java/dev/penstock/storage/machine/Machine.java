@@ -55,6 +55,7 @@ public final class Machine {
     private final ExclusiveBackfillHandler exclusiveBackfills;
     private final GroupHandler groups;
     private final UpdateHandler updates;
+    private final OrderHandler orders;
     private final PartsHandler parts;
     private final GrantHandler grants;
     private final AttemptHandler attempts;
@@ -101,6 +102,7 @@ public final class Machine {
         sources = new SourceHandler(state, histories);
         addedSources = new AddedSourceHandler(state);
         replays = new ReplayHandler(state, messages);
+        orders = new OrderHandler(state, messages);
         streams = new StreamHandler(state, replays);
         fills = new FillHandler(state);
         DeduplicationWindow recent = new DeduplicationWindow(store);
@@ -268,6 +270,7 @@ public final class Machine {
             }
 
             case RECORD_SINK -> groups.record(entry, (GroupCommand.RecordSink) command);
+            case ORDER_GROUP -> orders.order(entry, (GroupCommand.OrderGroup) command);
             case DELETE_GROUP -> groups.delete(entry, (GroupCommand.DeleteGroup) command);
             case SEEK_GROUP -> groups.seek(entry, (GroupCommand.SeekGroup) command);
             case SEEK_WITH_SETTINGS -> groups.seek(entry, (GroupCommand.SeekWithSettings) command);

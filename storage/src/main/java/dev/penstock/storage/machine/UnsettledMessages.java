@@ -29,6 +29,7 @@ import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,23 @@ final class UnsettledMessages {
             group.keyCounts().add(message);
         }
         enter(entry, group, message);
+    }
+
+    /** Gives its keys to a message of the log that has none. Its state and its lease stay. */
+    void order(ApplyContext entry, Group group, long offset, KeyOrder order) {
+        Stored prior = Objects.requireNonNull(findOrSplit(entry, group, offset));
+        UnsettledMessage was = prior.message();
+        UnsettledMessage next = new UnsettledMessage(
+                offset,
+                was.state(),
+                was.lease(),
+                was.dueMillis(),
+                was.deliveries(),
+                was.firstDeliveredWallMillis(),
+                was.lastDeliveredWallMillis(),
+                order);
+        UnsettledTable.update(entry.tx, group.id, group.generation, prior, next);
+        UnsettledKeyTable.insert(entry.tx, group.id, group.generation, next);
     }
 
     /** Blocks a key, moves its offset, or unblocks it. */

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Change of a group; empty members stay as they are. The ordering cannot change: it decides the stored form of
- * unsettled messages.
+ * Change of a group; empty members stay as they are. The ordering has a command of its own, because unsettled
+ * messages are stored with their keys.
  *
  * @param filter replaces the whole filter
  * @param queue replaces the settings of a message queue; other groups have none
@@ -59,14 +59,19 @@ public record GroupChange(
     }
 
     public GroupChange withFilter(EventFilter replaced) {
-        return with(Optional.of(replaced), settings);
+        return with(Optional.of(replaced), queue, settings);
+    }
+
+    public GroupChange withQueue(QueueConfig replaced) {
+        return with(filter, Optional.of(replaced), settings);
     }
 
     public GroupChange withSettings(TaggedFields replaced) {
-        return with(filter, replaced);
+        return with(filter, queue, replaced);
     }
 
-    private GroupChange with(Optional<EventFilter> newFilter, TaggedFields newSettings) {
+    private GroupChange with(
+            Optional<EventFilter> newFilter, Optional<QueueConfig> newQueue, TaggedFields newSettings) {
         return new GroupChange(
                 visibilityMillis,
                 maxDeliveries,
@@ -79,7 +84,7 @@ public record GroupChange(
                 deadLetterGroup,
                 tags,
                 removedTags,
-                queue,
+                newQueue,
                 newSettings);
     }
 

@@ -150,6 +150,23 @@ public record GroupConfig(
                 replaced);
     }
 
+    /** Returns the same configuration with the ordering by key. */
+    public GroupConfig ordered() {
+        return new GroupConfig(
+                visibilityMillis,
+                maxDeliveries,
+                Ordering.KEY,
+                mode,
+                filter,
+                delayMillis,
+                receiveWaitMillis,
+                hold,
+                queue,
+                deadLetterGroup,
+                keyColumns,
+                settings);
+    }
+
     /** Every change, unordered, default visibility timeout, unlimited deliveries. */
     public static GroupConfig defaults() {
         return new Builder().build();

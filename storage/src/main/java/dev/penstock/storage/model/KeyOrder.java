@@ -1,5 +1,8 @@
 package dev.penstock.storage.model;
 
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
@@ -23,6 +26,25 @@ public record KeyOrder(long key, long oldKey, long subject, long thirdKey) {
 
     public boolean isBarrier() {
         return key != 0 && key == subject;
+    }
+
+    /**
+     * Returns whether a barrier among these unsettled messages has a later one of its subject. In an ordered group the two would wait for each
+     * other for ever.
+     *
+     * @param orders by rising offset
+     */
+    public static boolean passABarrier(List<KeyOrder> orders) {
+        Set<Long> barred = new TreeSet<>();
+        for (KeyOrder order : orders) {
+            if (barred.contains(order.subject)) {
+                return true;
+            }
+            if (order.isBarrier()) {
+                barred.add(order.subject);
+            }
+        }
+        return false;
     }
 
     public boolean hasOldKey() {

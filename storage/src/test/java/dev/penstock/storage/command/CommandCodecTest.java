@@ -43,6 +43,7 @@ class CommandCodecTest {
                     GoldenCommands.ofOmissions(),
                     GoldenCommands.ofNewSources(),
                     GoldenCommands.ofDefinitions(),
+                    GoldenCommands.ofOrder(),
                     GoldenCommands.ofSinkRecords(),
                     GoldenCommands.ofGroupEnds(),
                     GoldenCommands.ofFills(),

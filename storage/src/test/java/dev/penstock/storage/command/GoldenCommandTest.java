@@ -72,6 +72,11 @@ class GoldenCommandTest {
     }
 
     @Test
+    void shouldWriteAndReadTheOrderingOfAGroupByteForByte() {
+        check("commands-order-v1.txt", GoldenCommands.ofOrder(), List.of(new Command.Mark()));
+    }
+
+    @Test
     void shouldWriteAndReadNumbersAtTheirEndsByteForByte() {
         check("commands-extremes-v1.txt", ExtremeCommands.all(), ExtremeCommands.all());
     }

@@ -307,6 +307,12 @@ public final class GoldenCommands {
                         "main", hash.plus(SourceDefinition.OF_OLD_SOURCE), SourceDefinition.EMPTY));
     }
 
+    /** The command of feature level 12 that orders a group. */
+    public static List<Command> ofOrder() {
+        return List.of(new GroupCommand.OrderGroup(
+                1, 5, 9, new long[] {3, 70}, List.of(new KeyOrder(-7, 0, 11), new KeyOrder(8, -9, 11, 4))));
+    }
+
     /** Commands of feature level 7 for the records of sinks. The second comes too late. */
     public static List<Command> ofSinkRecords() {
         return List.of(

@@ -18,6 +18,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.MoveTask;
+import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
@@ -26,6 +27,7 @@ import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookPart;
 import dev.penstock.storage.model.WebhookTransport;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,9 +112,24 @@ final class CommandGenerator {
         } else if (dice < 992) {
             return random.nextBoolean() ? keyCommand() : sources.added();
         } else if (dice < 997) {
-            return new Command.Mark();
+            return dice < 994 && model.mixesDeadLetters ? order(anyGroup()) : new Command.Mark();
         }
         return new Command.RaiseFeatureLevel(random.nextInt(3));
+    }
+
+    /** It has the keys of the messages that the group had before this entry. */
+    private Command order(GroupModel g) {
+        long[] offsets = g.messages.keySet().stream()
+                .filter(offset -> !RedrivenOffset.isRedriven(offset))
+                .mapToLong(Long::longValue)
+                .sorted()
+                .toArray();
+        return new GroupCommand.OrderGroup(
+                g.id,
+                g.generation,
+                rarely() ? g.planVersion - 1 : g.planVersion,
+                offsets,
+                Arrays.stream(offsets).mapToObj(GrantPlans::order).toList());
     }
 
     private Command keyCommand() {

@@ -174,7 +174,7 @@ class DocumentsTest {
 
     @Test
     void shouldWriteAndReadHeldRowsByteForByte() {
-        TimerControl control = new TimerControl(86_400_000, true, 3, 2, false);
+        TimerControl control = new TimerControl(86_400_000, true, 3, 2, false, false);
         GoldenRun run = timerRun(
                 "held-rows-v1.txt",
                 control,

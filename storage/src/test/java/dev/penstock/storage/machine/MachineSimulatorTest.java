@@ -63,6 +63,7 @@ class MachineSimulatorTest {
             Map.entry("BackfillStarted", 20L),
             Map.entry("BACKFILL_CHANGED", 20L),
             Map.entry("receives repeated", 60L),
+            Map.entry("groups ordered with messages", 12L),
             Map.entry("states with ranges", 3_400L),
             Map.entry("checkpoints", 120L),
             Map.entry("restarts", 70L));

@@ -183,6 +183,7 @@ final class Model {
             case DELETE_GROUP -> groupModels.delete((GroupCommand.DeleteGroup) command);
             case SEEK_GROUP -> groupModels.seek((GroupCommand.SeekGroup) command);
             case SEEK_WITH_SETTINGS -> throw new IllegalArgumentException("the simulation has no groups with an end");
+            case ORDER_GROUP -> groupModels.order((GroupCommand.OrderGroup) command);
             case UPDATE_GROUP -> groupModels.update((GroupCommand.UpdateGroup) command);
             case UPDATE_QUEUE -> groupModels.update((GroupCommand.UpdateQueue) command);
             case CREATE_WEBHOOK -> groupModels.create((GroupCommand.CreateWebhook) command);

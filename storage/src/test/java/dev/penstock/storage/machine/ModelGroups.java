@@ -8,6 +8,8 @@ import dev.penstock.storage.machine.Model.GroupModel;
 import dev.penstock.storage.machine.ModelSources.Source;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.KeyOrder;
+import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.WebhookPart;
@@ -253,6 +255,44 @@ final class ModelGroups {
         g.start = to;
         g.readPosition = to;
         return new Reply.SeekDone(model.index, from, to);
+    }
+
+    Reply order(GroupCommand.OrderGroup c) {
+        GroupModel g = model.groups.get(c.groupId());
+        if (g == null) {
+            return Model.no(Rejection.UNKNOWN_GROUP);
+        }
+        if (g.generation != c.generation()) {
+            return Model.no(Rejection.STALE_GENERATION);
+        }
+        if (g.planVersion != c.planVersion() || g.planVersion == model.index) {
+            return Model.no(Rejection.STALE_PLAN);
+        }
+        if (g.ordered() || g.config.isSink() || c.offsets().length != c.orders().size()) {
+            return Model.no(Rejection.MALFORMED);
+        }
+        Map<Long, KeyOrder> keys = new HashMap<>();
+        for (int i = 0; i < c.offsets().length; i++) {
+            keys.put(c.offsets()[i], c.orders().get(i));
+        }
+        keys.keySet().retainAll(g.messages.keySet());
+        boolean lacksOne = g.messages.keySet().stream()
+                .anyMatch(offset -> !RedrivenOffset.isRedriven(offset) && !keys.containsKey(offset));
+        boolean isStuck = keys.entrySet().stream()
+                .anyMatch(barrier -> barrier.getValue().isBarrier()
+                        && keys.entrySet().stream()
+                                .anyMatch(later -> later.getKey() > barrier.getKey()
+                                        && later.getValue().subject()
+                                                == barrier.getValue().subject()));
+        if (lacksOne || isStuck) {
+            return Model.no(Rejection.NOT_AVAILABLE);
+        }
+        keys.forEach((offset, order) -> Objects.requireNonNull(g.messages.get(offset)).order = order);
+        g.config = g.config.ordered();
+        g.ordersMoves = true;
+        g.planVersion = model.index;
+        g.changed = model.envelope.wallMillis();
+        return new Reply.Done();
     }
 
     Reply update(GroupCommand.UpdateGroup c) {

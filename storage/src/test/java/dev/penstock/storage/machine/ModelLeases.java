@@ -59,7 +59,7 @@ final class ModelLeases {
         // In an ordered group the plans of an entry depend on each other.
         boolean baseless = g.ordered() && refusedGrants.contains(g.id);
         Reply reply = baseless ? Model.no(Rejection.NOT_AVAILABLE) : grant(g, c);
-        if (reply instanceof Rejected) {
+        if (reply instanceof Rejected && g.ordered()) {
             refusedGrants.add(g.id);
         }
         return reply;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.Model.GroupModel;
 import dev.penstock.storage.machine.Model.Message;
@@ -103,6 +104,11 @@ final class Simulation {
             if (envelope.commands().get(i) instanceof Command.RepeatAttempt
                     && expected.get(i) instanceof Reply.Granted) {
                 count("receives repeated");
+            }
+            if (envelope.commands().get(i) instanceof GroupCommand.OrderGroup order
+                    && order.offsets().length > 0
+                    && expected.get(i) instanceof Reply.Done) {
+                count("groups ordered with messages");
             }
         }
         commands += expected.size();
