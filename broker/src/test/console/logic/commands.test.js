@@ -42,7 +42,7 @@ const EXAMPLES = [
     actions.deleteTimer('unpaid'),
     actions.createGroup({name: 'mail', stream: 'crm', filter: {tables: filter.tables}, delivery: 'pulse'}),
     actions.updateGroup({name: 'billing', filter: {tables: filter.tables}}, {filter, retention: 'hold', max_deliveries: 0}),
-    actions.updateGroup(consumer, {filter: {}, mode: 'changes'}),
+    actions.updateGroup(consumer, {filter: {}, mode: 'changes'}), actions.updateGroup(consumer, {ordering: 'key'}),
     actions.seek('billing', {lsn: '0/16B3748'}), actions.seek('billing', {time: '2026-11-21T10:00:00.000Z'}),
     actions.seek('billing', {at: '0'}, {noEnd: true}), actions.discard('billing', '7000'), actions.acceptLoss('billing'),
     actions.cancelReplay('billing', 7), actions.replay('billing', {at: '0'}, 'latest', {dryRun: true}),

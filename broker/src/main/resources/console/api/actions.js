@@ -234,7 +234,8 @@ export function updateGroup({name, filter, transform}, wanted) {
         ...(wanted.transform && {transform: replacing(transform, wanted.transform)}),
     };
     return request('PATCH', ['groups', name], words('groups update', [name],
-        {...settingOptions({...change, filter: undefined}), ...filterChanges(filter, wanted.filter ?? filter)}), change);
+        {...settingOptions({...change, filter: undefined}), ordering: change.ordering,
+            ...filterChanges(filter, wanted.filter ?? filter)}), change);
 }
 
 /** @param {Api.Group} group */

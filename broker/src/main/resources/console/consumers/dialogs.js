@@ -108,6 +108,12 @@ const modeFields = (group, fields, set) => (can(group, 'rows') || can(group, 'tr
     can(group, 'trim') && Select({label: 'Retention', value: fields.retention, onChange: (retention) => set({retention}),
         options: [['trim', 'Limits of time and size do not wait'], ['hold', 'Keeps its events']]}));
 
+/** @param {Api.Group} group @param {string} value @param {(ordering: string) => void} onChange */
+const orderField = (group, value, onChange) => group.ordering === 'none' && can(group, 'replay') && Select({
+    label: 'Order', value, onChange, options: [['none', 'Any order'], ['key', 'In order for each row']],
+    hint: 'It keeps its messages when you switch on the order. You cannot switch it off again.',
+});
+
 /** @param {Api.Group} group @param {Api.Filter} filter the new one */
 const filterEffects = (group, filter) => [
     tidy(group.filter).tables && !filter.tables && notice('warn', `No table is ticked, so this change lets ${group.name} get all tables.`),
@@ -119,7 +125,8 @@ const filterEffects = (group, filter) => [
 export const Settings = component(({group}) => {
     const before = {
         filter: group.filter, mode: group.mode, retention: group.retention, timeout: group.visibility_timeout,
-        most: String(group.max_deliveries || ''), removes: String(group.remove_unmatched ?? ''), ...limitsOf(group),
+        most: String(group.max_deliveries || ''), removes: String(group.remove_unmatched ?? ''), ordering: String(group.ordering),
+        ...limitsOf(group),
     };
     const [fields, set] = useForm({...before, shape: fieldsOf(group.transform)});
     const published = useTables(group.stream) ?? [];
@@ -133,6 +140,7 @@ export const Settings = component(({group}) => {
         ...(fields.timeout !== before.timeout && {visibility_timeout: fields.timeout}),
         ...(fields.most !== before.most && {max_deliveries: Number(fields.most)}),
         ...(fields.removes !== before.removes && {remove_unmatched: fields.removes === 'true'}),
+        ...(fields.ordering !== before.ordering && {ordering: /** @type {const} */ ('key')}),
         ...changedLimits(fields, before),
         ...(isReshaped && {transform: transform ?? null}),
     };
@@ -146,6 +154,7 @@ export const Settings = component(({group}) => {
         can(group, 'lease') && limitFields(fields, set),
         !group.queue && [
             modeFields(group, fields, set),
+            orderField(group, fields.ordering, (ordering) => set({ordering})),
             can(group, 'filter') && [
                 filterFields(group.stream, published, fields.filter, (filter) => set({filter}),
                     {sendsOut: group.delivery === 'sink' || group.delivery === 'webhook'}),

@@ -59,6 +59,7 @@ class LayersTest {
             "replay",
             "backups",
             "members",
+            "defaults",
             "health",
             "resources",
             "console");

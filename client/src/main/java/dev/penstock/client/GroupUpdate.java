@@ -28,6 +28,21 @@ public final class GroupUpdate {
         return with("visibility_timeout", Json.duration(timeout));
     }
 
+    /** Delivers the changes of each row in order from now on. The group keeps its messages. */
+    public GroupUpdate inOrder() {
+        return with("ordering", "key");
+    }
+
+    /** Says that a group without order is meant to have none. The order of a group cannot be switched off. */
+    public GroupUpdate inAnyOrder() {
+        return with("ordering", "none");
+    }
+
+    /** Sets the age at which a queue deletes a message that nobody has received; zero = never. */
+    public GroupUpdate keepingMessagesFor(Duration retention) {
+        return with("message_retention", retention.isZero() ? "" : Json.duration(retention));
+    }
+
     /** Hides each event for this time before its first delivery; zero = no delay. */
     public GroupUpdate delayedBy(Duration delay) {
         return with("delay", Json.duration(delay));

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
  * @param publications by the name of their source
  * @param unclaimed by stream, the messages to queues that do not exist
  * @param copied names of the sources of whose tables a sink keeps a copy
+ * @param formerDefaults one for each resource that runs on defaults of an earlier release
  */
 public record StateSurvey(
         List<String> unlimitedStreams,
@@ -41,7 +42,8 @@ public record StateSurvey(
         Map<String, PublicationFacts> publications,
         Map<String, List<UnclaimedMessages>> unclaimed,
         DueWork.Survey work,
-        Set<String> copied) {
+        Set<String> copied,
+        List<Finding> formerDefaults) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
 
@@ -66,7 +68,8 @@ public record StateSurvey(
                 Map.of(),
                 Map.of(),
                 DueWork.Survey.NONE,
-                Set.of());
+                Set.of(),
+                List.of());
     }
 
     public StateSurvey withBackups(Optional<BackupStatus> status) {
@@ -81,7 +84,8 @@ public record StateSurvey(
                 publications,
                 unclaimed,
                 work,
-                copied);
+                copied,
+                formerDefaults);
     }
 
     public StateSurvey withPause(boolean isPaused) {
@@ -96,7 +100,8 @@ public record StateSurvey(
                 publications,
                 unclaimed,
                 work,
-                copied);
+                copied,
+                formerDefaults);
     }
 
     public StateSurvey withDocuments(List<DocumentStatus> all) {
@@ -111,7 +116,8 @@ public record StateSurvey(
                 publications,
                 unclaimed,
                 work,
-                copied);
+                copied,
+                formerDefaults);
     }
 
     public StateSurvey withOmitted(Map<String, List<LargeValues.Omitted>> bySource) {
@@ -126,7 +132,8 @@ public record StateSurvey(
                 publications,
                 unclaimed,
                 work,
-                copied);
+                copied,
+                formerDefaults);
     }
 
     public StateSurvey withPublications(Map<String, PublicationFacts> bySource) {
@@ -141,7 +148,8 @@ public record StateSurvey(
                 bySource,
                 unclaimed,
                 work,
-                copied);
+                copied,
+                formerDefaults);
     }
 
     public StateSurvey withUnclaimed(Map<String, List<UnclaimedMessages>> byStream) {
@@ -156,7 +164,8 @@ public record StateSurvey(
                 publications,
                 byStream,
                 work,
-                copied);
+                copied,
+                formerDefaults);
     }
 
     public StateSurvey withWork(DueWork.Survey due) {
@@ -171,7 +180,24 @@ public record StateSurvey(
                 publications,
                 unclaimed,
                 due,
-                copied);
+                copied,
+                formerDefaults);
+    }
+
+    public StateSurvey withFormerDefaults(List<Finding> all) {
+        return new StateSurvey(
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                backups,
+                paused,
+                documents,
+                omitted,
+                publications,
+                unclaimed,
+                work,
+                copied,
+                all);
     }
 
     public StateSurvey withCopies(Set<String> sources) {
@@ -186,7 +212,8 @@ public record StateSurvey(
                 publications,
                 unclaimed,
                 work,
-                sources);
+                sources,
+                formerDefaults);
     }
 
     /**

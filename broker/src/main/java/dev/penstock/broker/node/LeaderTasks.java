@@ -12,6 +12,7 @@ import dev.penstock.broker.features.backups.HistoryTask;
 import dev.penstock.broker.features.deadletters.DeadLetterTask;
 import dev.penstock.broker.features.deadletters.MoveTaskRunner;
 import dev.penstock.broker.features.deadletters.ReplayedLetterTask;
+import dev.penstock.broker.features.groups.OrderSwitchTask;
 import dev.penstock.broker.features.sources.ExcludedColumnsTask;
 import dev.penstock.broker.features.sources.NewSourceTask;
 import dev.penstock.broker.features.sources.SourceReaders;
@@ -180,6 +181,7 @@ public final class LeaderTasks implements AutoCloseable {
                 new RepeatedProposal(new DiskShareTask(diskShares), submitter, state, scheduler, term),
                 dead,
                 new RepeatedProposal(new ReplayedLetterTask(turn, System::nanoTime), submitter, state, scheduler, term),
+                new RepeatedProposal(new OrderSwitchTask(turn), submitter, state, scheduler, term),
                 new RepeatedProposal(new MoveTaskRunner(), submitter, state, scheduler, term));
     }
 

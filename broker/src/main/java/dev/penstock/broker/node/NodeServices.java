@@ -17,6 +17,7 @@ import dev.penstock.broker.features.archives.FillPorts;
 import dev.penstock.broker.features.archives.FillService;
 import dev.penstock.broker.features.archives.answers.Answers;
 import dev.penstock.broker.features.archives.answers.BackfillTask;
+import dev.penstock.broker.features.defaults.LeftoverSearch;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.groups.GroupLimits;
@@ -272,7 +273,8 @@ final class NodeServices {
                                 readers::status),
                         new GroupWork(groups, turn, ports::logTimeMillis),
                         backfills::wait,
-                        verifier::steps));
+                        verifier::steps),
+                new LeftoverSearch(ports, sources, backfills.filterCheck().admission(), sinks.service())::in);
 
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(

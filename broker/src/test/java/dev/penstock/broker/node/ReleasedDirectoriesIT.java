@@ -13,6 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.cli.PastedCommands;
+import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.DeadLetters;
 import dev.penstock.client.Message;
@@ -25,19 +28,24 @@ import dev.penstock.testkit.Checkout;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.Schema;
 import dev.penstock.testkit.Seed;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -107,6 +115,84 @@ class ReleasedDirectoriesIT {
             cluster.startStopped();
             assertAllNodesAgree();
         }
+    }
+
+    /** Its groups and its webhook have leases and a dead letter.  Before the finalization, a timer cannot record its choice. */
+    @Test
+    void shouldNameTheFormerDefaultsAfterTheUpgradeUntilTheirCommandsArePasted(@TempDir Path home) throws Exception {
+        // given
+        StoppedCluster stopped = StoppedCluster.read(StoppedCluster.file("de9ee5fe"));
+        try (InProcessCluster unpacked = InProcessCluster.stopped(NODES, postgresOf(stopped), new Schema.Notes())) {
+            cluster = unpacked;
+            client = cluster.client();
+            StoppedCluster.unpack(StoppedCluster.file("de9ee5fe"), cluster);
+            commitDuringTheStop(cluster.postgres(), stopped);
+            cluster.startStopped();
+            cluster.awaitLogEnd(9);
+            CliEnvironment cli = new CliEnvironment(
+                    Map.of("PENSTOCK_URL", cluster.urls().getFirst().toString(), "PENSTOCK_TOKEN", cluster.token()),
+                    home);
+            cluster.postgres()
+                    .execute(
+                            "create table dues (id int primary key, at timestamptz)",
+                            "grant select on dues to public",
+                            "alter publication " + TestCluster.PUBLICATION + " add table dues");
+            for (String timer : List.of("ended", "kept")) {
+                succeed(cli, "timers", "add", timer, "--table", "public.dues", "--due", "at", "--max-overdue", "");
+            }
+            assertThat(formerDefaults()).isEmpty();
+            assertThat(CliRun.of(cli, "webhooks", "update", WEBHOOK, "--ordering", "key")
+                            .err())
+                    .contains("finalize-upgrade");
+
+            // when
+            await().atMost(TIMEOUT)
+                    .ignoreExceptions()
+                    .until(client::finalizeUpgrade, level -> level == Feature.LATEST_LEVEL);
+
+            // then
+            Map<String, String> fixes = await().atMost(TIMEOUT).until(this::formerDefaults, found -> !found.isEmpty());
+            assertThat(fixes)
+                    .containsKeys("main", WORKERS, STRICT, WEBHOOK, "ended", "kept")
+                    .doesNotContainKey(ORDERED);
+            CliRun status = CliRun.of(cli, "status");
+            assertThat(status.exitCode()).isOne();
+            assertThat(status.out()).contains("--ordering");
+            fixes.forEach((name, fix) -> PastedCommands.after(name.equals("kept") ? "To keep" : "To end", fix)
+                    .forEach(command -> succeed(cli, command)));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(formerDefaults()).containsOnlyKeys("main"));
+            assertThat(fixes.get("main"))
+                    .contains("set source.whole_rows to true")
+                    .doesNotContain("bigint");
+            assertThat(client.group(WORKERS).ordering()).isEqualTo("key");
+            assertThat(consume(WORKERS, 4)).containsExactlyInAnyOrder("f 2", "g 1", "h 1", "i 1");
+            assertThat(client.ack(WORKERS, stopped.receipts()).allOk())
+                    .as("the leases of 0.7.0")
+                    .isTrue();
+            assertFinished(WORKERS);
+            assertDeadLetterIsKept();
+            succeed(cli, "webhooks", "update", WEBHOOK, "--ordering", "key");
+            assertWebhookGoesOn();
+            assertAllNodesAgree();
+        }
+    }
+
+    private static void succeed(CliEnvironment cli, String... arguments) {
+        CliRun run = CliRun.of(cli, arguments);
+        assertThat(run.exitCode()).as("%s: %s", List.of(arguments), run.err()).isZero();
+    }
+
+    /** Returns the fix by the name of the resource. */
+    private Map<String, String> formerDefaults() throws IOException {
+        return new ObjectMapper()
+                .readTree(client.json("/v1/alerts"))
+                .path("alerts")
+                .valueStream()
+                .filter(alert -> alert.path("code").asText().equals("former_default"))
+                .collect(Collectors.toMap(
+                        alert -> alert.path("subject").asText(),
+                        alert -> alert.path("fix").asText()));
     }
 
     private static TestPostgres postgresOf(StoppedCluster stopped) throws IOException {

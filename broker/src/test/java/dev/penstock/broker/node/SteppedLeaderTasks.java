@@ -7,6 +7,7 @@ import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.tasks.ExpiryTask;
 import dev.penstock.broker.engine.tasks.RepeatedProposal;
 import dev.penstock.broker.features.deadletters.DeadLetterTask;
+import dev.penstock.broker.features.groups.OrderSwitchTask;
 import dev.penstock.broker.features.sources.RaftReplicatedLog;
 import dev.penstock.broker.features.streams.RetentionTask;
 import dev.penstock.replicator.flow.SimulatedSource;
@@ -32,6 +33,8 @@ public final class SteppedLeaderTasks {
     private final LongSupplier nanoTime;
     private @Nullable RepeatedProposal expiry;
     private @Nullable RepeatedProposal retention;
+    private @Nullable RepeatedProposal orders;
+    private boolean switchesOrders;
     private @Nullable DeadLetterTask deadLetters;
     private @Nullable Reader reader;
     private long runningTerm = NO_TERM;
@@ -63,6 +66,11 @@ public final class SteppedLeaderTasks {
         return Optional.ofNullable(reader);
     }
 
+    /** Without this call the task does not run, because it would change the history of each seed. */
+    public void switchOrders() {
+        switchesOrders = true;
+    }
+
     private void follow() {
         LeaderView.Leadership now = leader.leadership();
         if (now.leads() && now.term() == runningTerm) {
@@ -73,6 +81,10 @@ public final class SteppedLeaderTasks {
             runningTerm = now.term();
             expiry = new RepeatedProposal(new ExpiryTask(), expirySubmitter, state, scheduler, runningTerm);
             retention = new RepeatedProposal(new RetentionTask(), expirySubmitter, state, scheduler, runningTerm);
+            if (switchesOrders) {
+                orders = new RepeatedProposal(
+                        new OrderSwitchTask(new LargeEventTurn()), expirySubmitter, state, scheduler, runningTerm);
+            }
             deadLetters = new DeadLetterTask(
                     deadLetterSubmitter, state, scheduler, new LargeEventTurn(), runningTerm, nanoTime);
             reader = source.reader(
@@ -87,6 +99,10 @@ public final class SteppedLeaderTasks {
         if (expiry != null) {
             expiry.close();
             expiry = null;
+        }
+        if (orders != null) {
+            orders.close();
+            orders = null;
         }
         if (retention != null) {
             retention.close();

@@ -101,6 +101,16 @@ class BrokerSimulationTest {
         System.out.println("Simulated: " + totals);
     }
 
+    @Test
+    @Tag("slow")
+    void shouldKeepEveryPromiseWhileGroupsSwitchOnTheirOrder() {
+        Seed.forEach(LongStream.range(100, 104), seed -> run(seed, Sabotage.NONE));
+
+        assertThat(totals.keyedAtSwitch)
+                .as("messages that were unsettled at a switch")
+                .isGreaterThan(20);
+    }
+
     private static LongStream fixedSeeds() {
         // In the worlds from 44 to 49, and from 94 to 99, consumers repeat their receives.
         LongStream all = LongStream.concat(LongStream.range(0, 86), LongStream.range(94, 100));

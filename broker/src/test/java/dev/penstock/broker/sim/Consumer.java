@@ -10,6 +10,7 @@ import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.OrderingChange;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.replicator.flow.SimulatedSource;
 import dev.penstock.storage.model.EventFilter;
@@ -170,7 +171,9 @@ final class Consumer {
                 }
             }
             case 18 -> {
-                if (world.oneIn(3)) {
+                if (world.switching && !held.isEmpty()) {
+                    switchOnTheOrder();
+                } else if (world.oneIn(3)) {
                     change(anyChange());
                 }
             }
@@ -442,6 +445,15 @@ final class Consumer {
     private void change(GroupChange.Builder change) {
         Clients.Group group = group();
         call(groups -> groups.update(group.name(), change.build()), (process, updated) -> {}, 5_000);
+    }
+
+    /** The ledger takes each redriven message to have keys, which an earlier dead letter lacks. */
+    private void switchOnTheOrder() {
+        Clients.Group group = world.oneOf(held).group();
+        if (group.config().queue().isEmpty() && group.config().maxDeliveries() == 0) {
+            GroupChange change = OrderingChange.of(new GroupChange.Builder().build(), GroupConfig.Ordering.KEY);
+            call(groups -> groups.update(group.name(), change), (process, updated) -> {}, 5_000);
+        }
     }
 
     private void delete() {

@@ -148,7 +148,9 @@ final class GroupLedger {
         GroupConfig next = change.applyTo(config);
         FilterModel nextFilter = FilterModel.of(name, next);
         boolean nextPaused = change.paused().orElse(paused);
-        if (!nextFilter.equals(filter) || nextPaused != paused) {
+        if (!nextFilter.equals(filter)
+                || nextPaused != paused
+                || !next.settings().equals(config.settings())) {
             planVersion = moment.index();
             lowWatermark = Math.min(lowWatermark, readPosition);
         }
@@ -161,6 +163,13 @@ final class GroupLedger {
         config = next;
         filter = nextFilter;
         paused = nextPaused;
+    }
+
+    /** From here on every grant is held to the order, also against the messages that are out already. */
+    void ordered(Moment moment) {
+        config = config.ordered();
+        filter = FilterModel.of(name, config);
+        planVersion = moment.index();
     }
 
     void granted(Command.Grant grant, Reply.Granted granted, Moment moment) {

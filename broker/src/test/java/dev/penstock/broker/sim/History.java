@@ -187,6 +187,11 @@ final class History {
         } else if (command instanceof GroupCommand.UpdateGroup update && reply instanceof Reply.Done) {
             known(update.groupId()).changed(update.change(), moment);
             world.totals.changes++;
+        } else if (command instanceof GroupCommand.UpdateGroupWithParts whole && reply instanceof Reply.Done) {
+            known(whole.update().groupId()).changed(whole.update().change(), moment);
+        } else if (command instanceof GroupCommand.OrderGroup order && reply instanceof Reply.Done) {
+            known(order.groupId()).ordered(moment);
+            world.totals.keyedAtSwitch += order.offsets().length;
         } else if (command instanceof DeadLetterCommand.Redrive redrive
                 && reply instanceof Reply.DeadLettersChanged changed) {
             known(redrive.groupId()).deaths.putBack(redrive, changed, moment.index());

@@ -122,6 +122,9 @@ final class NodeProcess {
                 dutyThread,
                 source,
                 this::nanoTime);
+        if (world.switching) {
+            duties.switchOrders();
+        }
         this.missesOne = world.sabotage == Sabotage.REPLAY_MISSES_ONE && machine.appliedIndex() > 0;
     }
 

@@ -60,6 +60,7 @@ final class Totals {
     long putBack;
     long doneLate;
     long orderedGranted;
+    long keyedAtSwitch;
     long waited;
     long leftOut;
     long delayed;
@@ -117,6 +118,7 @@ final class Totals {
         counts.put("dead letters put back", putBack);
         counts.put("dead letters done late", doneLate);
         counts.put("granted in order", orderedGranted);
+        counts.put("unsettled when the order was switched on", keyedAtSwitch);
         counts.put("came from waiting", waited);
         counts.put("left out for newer versions", leftOut);
         counts.put("reached before their time", delayed);

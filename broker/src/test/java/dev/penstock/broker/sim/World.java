@@ -37,6 +37,9 @@ final class World {
     /** Of this seed: most consumers are {@link RepeatingConsumer}s. */
     final boolean repeating;
 
+    /** Of this seed: groups switch on their order. */
+    final boolean switching;
+
     private final int paceNanos;
 
     private final Traced[] trace = new Traced[TRACED_STEPS];
@@ -50,6 +53,7 @@ final class World {
         this.sabotage = sabotage;
         this.totals = totals;
         this.repeating = seed % 50 >= 44;
+        this.switching = !repeating && (seed < 0 || seed >= 100);
         this.quiet = seed % 4 == 3;
         this.paceNanos = PACES_NANOS[below(PACES_NANOS.length)];
         this.diskOneIn = DISKS_ONE_IN[below(DISKS_ONE_IN.length)];

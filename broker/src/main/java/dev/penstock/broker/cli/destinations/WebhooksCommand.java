@@ -149,6 +149,9 @@ public final class WebhooksCommand extends ParentCommand {
         private final FilterChangeOptions filter = new FilterChangeOptions();
 
         @Mixin
+        private final OrderingOption.OfUpdate ordering = new OrderingOption.OfUpdate();
+
+        @Mixin
         private final ConfirmOption confirm = new ConfirmOption();
 
         @Mixin
@@ -163,7 +166,7 @@ public final class WebhooksCommand extends ParentCommand {
                         "run: penstock groups update " + name + " --format " + format);
             });
             Webhooks.Settings settings = endpoint.settings(url);
-            GroupUpdate generated = endpoint.generated.update();
+            GroupUpdate generated = ordering.addTo(endpoint.generated.update());
             if (settings.isNone() && generated.isNone() && !filter.isGiven()) {
                 throw new CommandFailed(ExitCode.USAGE, "nothing to change was given", WHICH_URL);
             }

@@ -11,9 +11,12 @@ import dev.penstock.broker.cli.streams.TransformOptions;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupUpdate;
 import dev.penstock.expressions.settings.GroupSettings;
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Commands {@code groups update|pause|resume|retry-now}. Stateless. */
 final class GroupChangeCommands {
@@ -97,6 +100,16 @@ final class GroupChangeCommands {
         private final FilterChangeOptions filter = new FilterChangeOptions();
 
         @Mixin
+        private final OrderingOption.OfUpdate ordering = new OrderingOption.OfUpdate();
+
+        @Option(
+                names = "--message-retention",
+                paramLabel = "DURATION",
+                description =
+                        "For a queue, the age at which a message that nobody has received is deleted. 0 keeps such messages.")
+        private @Nullable Duration messageRetention;
+
+        @Mixin
         private final ConfirmOption confirm = new ConfirmOption();
 
         @Mixin
@@ -105,8 +118,9 @@ final class GroupChangeCommands {
         @Override
         public void run() {
             ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, oldValues, group);
-            GroupUpdate update = filter.addTo(
-                    transform.with(settings, () -> reviewed.present().transform()));
+            GroupUpdate given = ordering.addTo(filter.addTo(
+                    transform.with(settings, () -> reviewed.present().transform())));
+            GroupUpdate update = messageRetention == null ? given : given.keepingMessagesFor(messageRetention);
             if (update.isNone()) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "nothing to change was given", "see: penstock groups update --help");

@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.groups;
 
 import dev.penstock.client.GroupSpec;
+import dev.penstock.client.GroupUpdate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -19,6 +20,25 @@ public final class OrderingOption {
             description = "key: deliver a change only after the earlier changes of its row. none: deliver in any order."
                     + " Default: key.")
     private @Nullable Ordering ordering;
+
+    /** The order of a group or a webhook that exists. */
+    public static final class OfUpdate {
+
+        @Option(
+                names = "--ordering",
+                paramLabel = "none|key",
+                description =
+                        "key: switch on the order of each row's changes, and keep all messages. none: stay without order on purpose.")
+        private @Nullable Ordering ordering;
+
+        public GroupUpdate addTo(GroupUpdate update) {
+            return switch (ordering) {
+                case null -> update;
+                case none -> update.inAnyOrder();
+                case key -> update.inOrder();
+            };
+        }
+    }
 
     public GroupSpec applyTo(GroupSpec spec) {
         return switch (ordering) {

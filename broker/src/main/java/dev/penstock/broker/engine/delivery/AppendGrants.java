@@ -5,6 +5,7 @@ import dev.penstock.broker.engine.planning.BlockedEvents;
 import dev.penstock.broker.engine.planning.GrantPlanner;
 import dev.penstock.broker.engine.planning.GrantPlanner.Effort;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.engine.planning.OrderSwitch;
 import dev.penstock.broker.engine.planning.OrderedGrantPlanner;
 import dev.penstock.broker.engine.planning.UnorderedGrantPlanner;
 import dev.penstock.storage.codec.BatchCodec;
@@ -191,6 +192,7 @@ final class AppendGrants {
     private static boolean isPlannedByBatch(GroupState group, LogBatch next) {
         GroupConfig config = group.config();
         return !group.paused()
+                && !OrderSwitch.isPending(config)
                 && config.mode() == GroupConfig.Mode.CHANGES
                 && config.delayMillis() == 0
                 && (config.queue().isEmpty()

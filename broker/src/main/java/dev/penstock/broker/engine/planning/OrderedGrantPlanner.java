@@ -120,7 +120,8 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     public GrantPlan next(int max, long maxBytes, Retries retries, boolean onePerKey) {
         long readPosition = blocked.readPosition();
         int share = (int) Math.min(max, Math.max(MAX_BESIDE_OTHERS, max - held));
-        KeyedPicks picks = new KeyedPicks(Math.min(share, room), maxBytes, onePerKey);
+        KeyedPicks picks =
+                new KeyedPicks(Math.min(share, room), maxBytes, onePerKey || OrderSwitch.isDone(group.config()));
         blocking.begin(picks);
         readOn();
         blocking.endMigrationWaits();

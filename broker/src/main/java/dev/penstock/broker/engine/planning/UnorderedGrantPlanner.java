@@ -196,6 +196,9 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
 
         @Override
         public boolean takeNew() {
+            if (OrderSwitch.isPending(group.config())) {
+                return false;
+            }
             long budgetEnd = Math.min(end, evaluated + READ_BUDGET);
             while (!full
                     && !hasManyDelayed()

@@ -1,6 +1,9 @@
 package dev.penstock.broker.engine.resources;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The kinds of resources, each after those on which it depends. */
 public enum Kind {
@@ -13,6 +16,16 @@ public enum Kind {
     WEBHOOK,
     SINK,
     KEY;
+
+    /** The client of Prisma Pulse creates its streams, so a resource file has none of them. */
+    public static Optional<Kind> of(ConsumerKind kind) {
+        return switch (kind.delivery()) {
+            case PULL -> Optional.of(kind.can(Ability.SEND) ? QUEUE : GROUP);
+            case WEBHOOK -> Optional.of(WEBHOOK);
+            case SINK -> Optional.of(SINK);
+            case PULSE -> Optional.empty();
+        };
+    }
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -375,7 +375,8 @@ public final class SinkService {
         return RemovalField.of(sink).keepingRows(keepsRows(sink));
     }
 
-    private boolean keepsRows(GroupConfig sink) {
+    /** Returns whether the group is that of a sink whose type keeps rows, whatever its group has recorded. */
+    public boolean keepsRows(GroupConfig sink) {
         SinkFields fields = SinkFields.of(sink);
         return !fields.type().isEmpty() && destinations.type(fields.type()).keepsRows(fields.settings());
     }

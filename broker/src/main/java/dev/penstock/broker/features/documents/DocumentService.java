@@ -10,6 +10,7 @@ import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.base.text.DidYouMean;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.DatabaseThreads;
+import dev.penstock.broker.features.sources.OldSources;
 import dev.penstock.expressions.lineage.DocumentNames;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.command.DocumentCommand;
@@ -197,6 +198,19 @@ public final class DocumentService implements AutoCloseable {
                     return new Stored(index, named(name), true, List.of(), Optional.empty());
                 })
                 .thenCompose(stored -> started(stored, START_MILLIS));
+    }
+
+    /** Records that the user has named the limit of this timer, if it would otherwise count as the former default. */
+    public CompletableFuture<Stored> withChosenLimit(Stored timer) {
+        DocumentState stored = timer.status.stored();
+        try (MachineView view = state.openView()) {
+            return stored.definition().root().control().lacksLimitByDefault()
+                            && OldSources.recordsChoices(state, view, stored.streamId())
+                    ? control(stored.name(), TimerControl::withChosenLimit)
+                            .thenApply(marked -> new Stored(
+                                    marked.logIndex, marked.status, timer.existed, timer.warnings, timer.overdue))
+                    : CompletableFuture.completedFuture(timer);
+        }
     }
 
     /** Waits until a timer has recorded its overdue rows, because a row that is written before then can be taken for one of them. */

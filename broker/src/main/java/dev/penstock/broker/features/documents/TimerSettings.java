@@ -25,7 +25,7 @@ import java.util.Set;
 /** The settings of a timer. A new one is a {@link Setting#tagged} constant in {@link #ALL}: docs/internals/extending.md has the recipe. Stateless. */
 public final class TimerSettings {
     private static final String DEFAULT_ZONE = "UTC";
-    private static final String NEW_LIMIT = OverdueRows.ALARMING_DAYS + "d";
+    public static final String NEW_LIMIT = OverdueRows.ALARMING_DAYS + "d";
 
     static final Setting<String> TABLE = DocumentSettings.table("table", "Table whose rows fire, as schema.table.");
 
@@ -57,7 +57,7 @@ public final class TimerSettings {
             .as(Setting.OptionForm.SWITCH)
             .safe();
 
-    private static final Setting<String> MAX_OVERDUE = Setting.released(
+    public static final Setting<String> MAX_OVERDUE = Setting.released(
                     "max_overdue",
                     Member.text(text -> limitText(limitMillis(text))).withLabel("DURATION"),
                     "A row that is more overdue than this when it is written is late, and does not fire by itself. An empty text means no limit.")

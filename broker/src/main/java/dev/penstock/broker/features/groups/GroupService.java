@@ -134,14 +134,11 @@ public final class GroupService implements AutoCloseable {
         this.catalog = new GroupCatalog(state, leader, descriptions, nanoTime);
         this.inspection = new GroupInspection(leader, state, batches, wallClock, nanoTime);
         this.trace = new EventTrace(leader, state, batches, descriptions.filters(), wallClock, nanoTime);
-        this.deadLetters = new DeadLetterService(
-                commands,
-                leader,
-                state,
-                new Readers(task -> readers.execute(() -> memory.turn().run(() -> {}, task))),
-                nanoTime);
+        Readers ofEvents =
+                new Readers(task -> readers.execute(() -> memory.turn().run(() -> {}, task)));
+        this.deadLetters = new DeadLetterService(commands, leader, state, ofEvents, nanoTime);
         this.positions = new Positions(batches, wallClock);
-        this.writer = new GroupWriter(commands, leader, state, positions, limits, delivery.retries());
+        this.writer = new GroupWriter(commands, leader, state, positions, limits, delivery.retries(), ofEvents);
         this.seeks = new GroupSeeks(commands, state, positions);
         this.discards = new DiscardService(commands, state, new Readers(readers), delivery.holds());
     }

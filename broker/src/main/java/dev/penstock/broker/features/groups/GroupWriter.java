@@ -8,14 +8,18 @@ import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.base.ports.LeaderView;
+import dev.penstock.base.ports.Readers;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.Positions;
+import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.OrderSwitch;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.engine.settings.HidingDefaults;
 import dev.penstock.broker.engine.settings.RemovalField;
+import dev.penstock.broker.features.sources.OldSources;
 import dev.penstock.broker.features.sources.ReaderAdmission;
 import dev.penstock.expressions.Where;
 import dev.penstock.expressions.settings.KindSettings;
@@ -66,6 +70,7 @@ public final class GroupWriter {
     private final GroupLimits.Count webhookCount;
     private final GroupLimits.Count sinkCount;
     private final RetryService retries;
+    private final Readers readers;
     final List<BiConsumer<GroupState, GroupChange>> checks = new CopyOnWriteArrayList<>();
 
     /** Empty where groups are served without sources. */
@@ -77,7 +82,8 @@ public final class GroupWriter {
             AppliedState state,
             Positions positions,
             GroupLimits limits,
-            RetryService retries) {
+            RetryService retries,
+            Readers readers) {
         this.commands = commands;
         this.leader = leader;
         this.state = state;
@@ -86,6 +92,7 @@ public final class GroupWriter {
         this.webhookCount = limits.ofWebhooks(state);
         this.sinkCount = limits.ofSinks(state);
         this.retries = retries;
+        this.readers = readers;
     }
 
     /** Creates a group with its tags and parts in one command. One with an endpoint also counts against the limit of webhooks. */
@@ -129,8 +136,10 @@ public final class GroupWriter {
             }
             // A repeated request must find the same group, whatever the cluster has recorded in it since.
             GroupConfig recorded = view.group(name)
-                    .map(group -> RemovalField.of(group.config()).addedTo(config))
-                    .orElse(config);
+                    .map(group -> withRecordsOf(group.config(), config))
+                    .orElseGet(() -> OldSources.recordsChoices(state, view, of.id())
+                            ? config.withSettings(config.settings().changedBy(Choice.ofCreation(config)))
+                            : config);
             Optional<GroupConfig> known = view.group(name).map(GroupState::config);
             GroupConfig admitted = admission
                     .map(one -> one.ofCreation(stream, known, recorded))
@@ -142,6 +151,12 @@ public final class GroupWriter {
             return new GroupCommand.CreateGroup(
                     name, of.id(), view.group(name).isEmpty() ? positions.resolved(view, of, start) : stored, admitted);
         }
+    }
+
+    private static GroupConfig withRecordsOf(GroupConfig stored, GroupConfig wanted) {
+        TaggedFields records = Choice.fieldOf(stored).followedBy(OrderSwitch.fieldOf(stored));
+        return RemovalField.of(stored)
+                .addedTo(wanted.withSettings(wanted.settings().changedBy(records)));
     }
 
     private CompletableFuture<Created> execute(String name, Command create) {
@@ -182,6 +197,25 @@ public final class GroupWriter {
     }
 
     private CompletableFuture<Updated> submit(String name, Function<GroupState, Command> command) {
+        return store(name, command)
+                .thenCompose(done -> OrderSwitch.isPending(done.group().config())
+                        // The change is stored, and OrderSwitchTask does the rest if this fails.
+                        ? completeOrder(done).exceptionally(failure -> done)
+                        : CompletableFuture.completedFuture(done));
+    }
+
+    private CompletableFuture<Updated> completeOrder(Updated asked) {
+        return readers.read(() -> {
+                    try (MachineView view = state.openView()) {
+                        return view.group(asked.group().id())
+                                .flatMap(group -> OrderSwitch.completion(view, group, new BatchCache(0)));
+                    }
+                })
+                .thenCompose(found -> found.map(order -> store(asked.group().name(), group -> order))
+                        .orElseGet(() -> CompletableFuture.completedFuture(asked)));
+    }
+
+    private CompletableFuture<Updated> store(String name, Function<GroupState, Command> command) {
         return commands.onGroup(name, command, (group, index, reply) -> {
             CommandExecutor.expect(Reply.Done.class, reply);
             try (MachineView view = state.openView()) {
@@ -200,8 +234,19 @@ public final class GroupWriter {
                         .followedBy(HidingDefaults.of(Optional.of(group.config()), change.applyTo(group.config()), state)));
     }
 
-    private Command command(GroupState group, GroupChange wanted, Function<GroupState, GroupParts> parts) {
-        GroupChange given = withDefaults(group, wanted);
+    /** Returns the change with the fields that record its ordering and its choices, as far as the consumer needs them. */
+    private GroupChange recorded(GroupState group, GroupChange requested) {
+        try (MachineView view = state.openView()) {
+            GroupChange change = OrderingChange.checked(view, group, requested);
+            TaggedFields choices = OldSources.recordsChoices(state, view, group.streamId())
+                    ? Choice.ofChange(group.config(), change)
+                    : Choice.fieldOf(group.config());
+            return change.withSettings(change.settings().followedBy(choices));
+        }
+    }
+
+    private Command command(GroupState group, GroupChange requested, Function<GroupState, GroupParts> parts) {
+        GroupChange given = withDefaults(group, recorded(group, requested));
         GroupConfig after = given.applyTo(group.config());
         KindSettings.checkChange(kindOf(group), group.name(), group.config(), after);
         requireReadable(after);

@@ -7,6 +7,7 @@ import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.broker.features.archives.answers.AnswerRules;
 import dev.penstock.broker.features.backups.BackupRules;
 import dev.penstock.broker.features.deadletters.DeadLetterRules;
+import dev.penstock.broker.features.defaults.Leftover;
 import dev.penstock.broker.features.destinations.SinkRules;
 import dev.penstock.broker.features.documents.DocumentRules;
 import dev.penstock.broker.features.documents.TimerRules;
@@ -39,6 +40,7 @@ public final class AlertRules {
         findings.addAll(UnclaimedRules.evaluate(state));
         findings.addAll(DocumentRules.evaluate(view, state));
         findings.addAll(TimerRules.evaluate(state));
+        findings.addAll(Leftover.limited(state.formerDefaults(), view));
         Stream.of(
                         GroupRules.all(view),
                         DeadLetterRules.all(),

@@ -15,6 +15,7 @@ import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.archives.answers.AnswerRules;
 import dev.penstock.broker.features.archives.answers.Answers;
+import dev.penstock.broker.features.defaults.Leftover;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.groups.AcceptedLoss;
@@ -88,7 +89,8 @@ public final class StateSurveyor {
             BiFunction<MachineView, List<GroupState>, Map<Integer, UnusedQueue>> unusedQueues,
             Function<String, GroupActivity> activity,
             Predicate<String> isSource,
-            WorkSurveyor work) {}
+            WorkSurveyor work,
+            Function<MachineView, List<Leftover>> leftovers) {}
 
     private final AppliedState state;
     private final LeaderKnowledge leader;
@@ -120,6 +122,7 @@ public final class StateSurveyor {
                         .withWork(new DueWork.Survey(
                                 view.appliedTerm(), began, leader.work.survey(view, groups, documents, wallMillis)))
                         .withOmitted(omitted(view))
+                        .withFormerDefaults(Leftover.findings(leader.leftovers.apply(view)))
                         .withUnclaimed(UnclaimedRules.survey(view, leader.isSource, wallMillis))
                         .withPublications(view.sources().stream()
                                 .map(SourceState::name)

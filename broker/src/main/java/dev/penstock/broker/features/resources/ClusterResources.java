@@ -6,6 +6,8 @@ import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceStore;
+import dev.penstock.broker.features.defaults.Leftover;
+import dev.penstock.broker.features.defaults.LeftoverSearch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -28,7 +30,8 @@ public record ClusterResources(
         Map<Kind, ResourceStore> stores,
         DefaultStream defaultStream,
         Predicate<String> isConfiguredSource,
-        boolean hasMasterKey) {
+        boolean hasMasterKey,
+        LeftoverSearch leftovers) {
 
     /** Returns the resources by kind and name, with their secrets, which must not leave the node. */
     public List<Resource> all() {
@@ -68,11 +71,7 @@ public record ClusterResources(
 
     /** @param assumesOldValues true to plan as if the tables had the old values that consumers need, as far as that is safe */
     public Plan plan(ObjectNode document, boolean prune, String ownKey, boolean assumesOldValues) {
-        Set<String> sources = document.path(Kind.SOURCE.section())
-                .valueStream()
-                .map(source -> source.path("name").asText())
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toSet());
+        Set<String> sources = sourcesOf(document);
         ResourceReader reader = new ResourceReader(definitions, defaultStream.with(sources));
         List<Resource> wanted = reader.read(document);
         Map<String, Resource> present = new LinkedHashMap<>();
@@ -86,8 +85,28 @@ public record ClusterResources(
         }
         List<Resource> compared = List.copyOf(present.values());
         Plan plan = Planner.plan(wanted, compared, prune);
-        return new PlanChecks(this::store, isConfiguredSource, hasMasterKey, reader.problems(), assumesOldValues)
+        Plan checked = new PlanChecks(
+                        this::store, isConfiguredSource, hasMasterKey, reader.problems(), assumesOldValues)
                 .check(plan, compared, ownKey);
+        return new FileChoices(wanted).addTo(checked, leftovers.all());
+    }
+
+    private static Set<String> sourcesOf(ObjectNode document) {
+        return document.path(Kind.SOURCE.section())
+                .valueStream()
+                .map(source -> source.path("name").asText())
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the updates that record the former defaults which a document names, after its plan was applied. They change no value. */
+    public List<Change> choices(ObjectNode document) {
+        List<Leftover> open = leftovers.all();
+        return open.isEmpty()
+                ? List.of()
+                : new FileChoices(
+                                new ResourceReader(definitions, defaultStream.with(sourcesOf(document))).read(document))
+                        .updates(open, this::all);
     }
 
     /** Says what a change does beyond storing its values. */

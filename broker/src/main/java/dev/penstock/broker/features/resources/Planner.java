@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Problem;
 import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.broker.features.defaults.FormerDefaults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 public final class Planner {
 
     /** The stored messages of a group depend on these members, so only a new group can have other values. */
-    private static final Set<String> FIXED = Set.of("stream", "ordering", "key_columns", "type");
+    private static final Set<String> FIXED = Set.of("stream", "key_columns", "type");
 
     /** These members say how a group begins, and mean nothing once it exists. */
     private static final Set<String> INITIAL = Set.of("start", "backfill", "exclusive_backfill", "paced_backfill");
@@ -74,12 +75,25 @@ public final class Planner {
                 .filter(name -> !INITIAL.contains(name)
                         && !present.path(name).equals(wanted.members().path(name)))
                 .toList();
-        if (wanted.kind() != before.kind() || (wanted.kind().isGroup() && !Collections.disjoint(differing, FIXED))) {
+        if (wanted.kind() != before.kind() || (wanted.kind().isGroup() && needsNewGroup(wanted, differing))) {
             return Optional.of(new Change(Change.Action.REPLACE, wanted, Optional.of(before), differing));
         }
         return differing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Change(Change.Action.UPDATE, wanted, Optional.of(before), differing));
+    }
+
+    private static boolean needsNewGroup(Resource wanted, List<String> differing) {
+        boolean switchesOnOrder = (wanted.kind() == Kind.GROUP || wanted.kind() == Kind.WEBHOOK)
+                && wanted.text("ordering").equals("key");
+        return !Collections.disjoint(differing, FIXED) || (differing.contains("ordering") && !switchesOnOrder);
+    }
+
+    /** Returns the update that writes a member again, with the value that it has. */
+    static Change restating(Resource wanted, Resource present, String member) {
+        Resource whole = withStoredValues(wanted, Optional.of(present), new ArrayList<>());
+        return new Change(
+                Change.Action.UPDATE, FormerDefaults.keptIn(whole, present), Optional.of(present), List.of(member));
     }
 
     private static Resource withStoredValues(Resource wanted, Optional<Resource> before, List<Problem> problems) {

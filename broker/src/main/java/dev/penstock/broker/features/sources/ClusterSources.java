@@ -156,7 +156,7 @@ public final class ClusterSources implements FeatureSupport {
     /** @param revision of the table versions */
     private record Capture(long revision, CaptureFilter filter) {}
 
-    Optional<ConfiguredSource> find(String name) {
+    public Optional<ConfiguredSource> find(String name) {
         return all().stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
@@ -203,8 +203,17 @@ public final class ClusterSources implements FeatureSupport {
     }
 
     /** True if the source is in the nodes' configuration. */
-    boolean isConfigured(String name) {
+    public boolean isConfigured(String name) {
         return configured.stream().anyMatch(source -> source.name().equals(name));
+    }
+
+    /** Returns whether it is one of the {@link OldSources}. */
+    boolean isOld(String name) {
+        try (MachineView view = state.openView()) {
+            return view.source(name)
+                    .filter(known -> OldSources.has(state, view, known.streamId()))
+                    .isPresent();
+        }
     }
 
     Takeover takeover() {
@@ -254,7 +263,7 @@ public final class ClusterSources implements FeatureSupport {
     }
 
     /** Returns the tables that a source has stored. The root of partitions stands for them, because it also means later ones. */
-    private List<String> topmostTables(String source) {
+    public List<String> topmostTables(String source) {
         try (MachineView view = state.openView()) {
             return view.source(source).stream()
                     .flatMap(known -> StoredPublication.newest(view.tables(known.streamId())).stream())

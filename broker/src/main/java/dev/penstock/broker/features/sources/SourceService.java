@@ -121,6 +121,10 @@ public final class SourceService implements AutoCloseable {
         return sources.added(name).map(AddedSource::setup);
     }
 
+    public ClusterSources stored() {
+        return sources;
+    }
+
     public SourceDefinition definitionOf(String name) {
         return sources.definition(name);
     }

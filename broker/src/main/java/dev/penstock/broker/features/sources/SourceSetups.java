@@ -7,6 +7,7 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.replicator.SourceConfig;
@@ -16,6 +17,7 @@ import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TablePattern;
 import dev.penstock.storage.model.TaggedFields;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
@@ -71,12 +73,15 @@ public final class SourceSetups {
                 given.slot().or(() -> Optional.of(setup.slot()).filter(slot -> !slot.equals(defaultSlot(name)))),
                 given.publication().or(() -> Optional.of(setup.publication())),
                 given.tables().isEmpty() ? setup.tables() : given.tables(),
-                // The Java client sends null for what its caller has not named.
+                // The Java client sends null for what its caller has not named. A former default must not pass as
+                // named.
                 codec.open(
-                        CaptureSettings.ALL,
-                        CaptureSettings.owner(name),
-                        CaptureSettings.of(stored),
-                        given.settings().withoutNulls()),
+                                CaptureSettings.ALL,
+                                CaptureSettings.owner(name),
+                                CaptureSettings.of(stored),
+                                given.settings().withoutNulls())
+                        .only(setting -> !CaptureSettings.OF_NEW_SOURCE.all().containsKey(setting)
+                                || given.settings().get(setting).isPresent()),
                 keepsLogin && setup.password().length > 0 ? Optional.of(decrypted(stored)) : given.password(),
                 keepsLogin && !setup.passwordFile().isEmpty()
                         ? Optional.of(setup.passwordFile())
@@ -201,7 +206,21 @@ public final class SourceSetups {
                         .only(CaptureSettings.OF_NEW_SOURCE.all()::containsKey))
                 .orElse(CaptureSettings.OF_NEW_SOURCE);
         SettingValues all = unnamed.changedBy(source.settings().withoutNulls());
-        return TaggedFields.NONE.changedBy(codec.change(all, owner, TaggedFields.NONE));
+        TaggedFields fields = TaggedFields.NONE.changedBy(codec.change(all, owner, TaggedFields.NONE));
+        return sources.isOld(source.name()) ? withChoices(fields, source, all) : fields;
+    }
+
+    /** A former default is stored once a user has named it, because only that tells it from one that nobody has chosen. */
+    private TaggedFields withChoices(TaggedFields fields, NewSource source, SettingValues all) {
+        TaggedFields stored =
+                sources.added(source.name()).map(CaptureSettings::of).orElse(TaggedFields.NONE);
+        TaggedFields chosen = fields;
+        for (Setting<?> setting : CaptureSettings.OF_NEW_SOURCE.all().keySet()) {
+            if (stored.has(setting.tag()) || source.settings().get(setting).isPresent()) {
+                chosen = chosen.with(setting.tag(), all.json(setting).toString().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return chosen;
     }
 
     private byte[] encrypted(String source, String password) {

@@ -22,7 +22,7 @@ public final class AuditedValues {
     /** The members that are no settings. An expression is not among them, because it can quote a row or contain a token. */
     private static final Set<String> SAFE = Set.of("""
             name stream type start to since until offset ordering key_columns retention slot publication table tables
-            add remove scopes overlap node columns rate changed_rows filter.tables filter.actions
+            add remove scopes overlap node columns rate changed_rows message_retention filter.tables filter.actions
             transform.include transform.exclude transform.mask transform.rename transform.format
             QueueName
             Attributes.VisibilityTimeout Attributes.DelaySeconds Attributes.MessageRetentionPeriod

@@ -6,6 +6,7 @@ import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.engine.resources.StoredValues;
+import dev.penstock.broker.features.defaults.LeftoverSearch;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.api.SinkResources;
 import dev.penstock.broker.features.documents.DocumentService;
@@ -106,6 +107,8 @@ public record ResourceSections(
                 stores,
                 defaultStream,
                 sources::isConfigured,
-                masterKey.isPresent());
+                masterKey.isPresent(),
+                new LeftoverSearch(
+                        state, sources.stored(), backfills.filterCheck().admission(), sinks));
     }
 }

@@ -22,13 +22,18 @@ import java.util.stream.Stream;
 /** A node in memory with the real types of sinks, and the commands of a user who keeps its resources in a file. */
 final class ResourceNode implements AutoCloseable {
 
-    final InMemoryGroups groups = new InMemoryGroups();
+    final InMemoryGroups groups;
     final TestNode node;
     final Map<String, String> environment = new HashMap<>();
     final Path file;
     private final Path home;
 
     ResourceNode(Path home) throws IOException {
+        this(home, new InMemoryGroups());
+    }
+
+    ResourceNode(Path home, InMemoryGroups groups) throws IOException {
+        this.groups = groups;
         groups.sinkTypes = SinkTypes.ALL;
         groups.log
                 .submit(List.of(new RetentionCommand.SetDefaultDiskShare(0, true)))

@@ -26,6 +26,8 @@ import dev.penstock.base.status.SourceReport;
 import dev.penstock.base.status.Statuses;
 import dev.penstock.base.status.Worker;
 import dev.penstock.base.tls.CertificateEnd;
+import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.features.defaults.Leftover;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.CaptureFacts;
 import dev.penstock.storage.model.DatabaseLocale;
@@ -201,6 +203,15 @@ public final class Scenes {
             case DEAD_LETTERS -> group(3, List.of(), 0, false, Optional.empty());
             case NAMES_UNPUBLISHED -> group(0, List.of("public.itmes"), 0, false, Optional.empty());
             case RISK_NOT_ACCEPTED -> atRisk();
+            case FORMER_DEFAULT ->
+                well.state(StateSurvey.EMPTY.withFormerDefaults(Leftover.findings(List.of(new Leftover(
+                        Kind.GROUP,
+                        "g",
+                        "ordering",
+                        "delivers in any order",
+                        "run `penstock groups update g --ordering key`",
+                        "run `penstock groups update g --ordering none`",
+                        wanted -> false)))));
             case VALUES_WITHHELD ->
                 withheld(new WithheldColumn(
                         "public.users", "hash", "it may be the hidden column pw", Optional.of("hash"), false));

@@ -73,7 +73,8 @@ class StateSurveyorTest {
                         new SourceWork(Set::of, List::of),
                         new GroupWork(served.groups, new LargeEventTurn(), served.log::logTimeMillis),
                         (source, backfill) -> Optional.empty(),
-                        sink -> 0));
+                        sink -> 0),
+                view -> List.of());
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
 

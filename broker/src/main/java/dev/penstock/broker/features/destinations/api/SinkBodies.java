@@ -95,7 +95,7 @@ final class SinkBodies {
                 super(
                         "WebhookChange",
                         WebhookChange::new,
-                        schemas -> webhook(schemas, SinkRequests.CommonChange.class));
+                        schemas -> webhook(schemas, SinkRequests.WebhookMembers.class));
             }
         }
     }

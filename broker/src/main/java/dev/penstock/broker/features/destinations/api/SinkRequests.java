@@ -3,12 +3,14 @@ package dev.penstock.broker.features.destinations.api;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.settings.MergePatch;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.features.destinations.SinkDestinations;
 import dev.penstock.broker.features.destinations.SinkService;
+import dev.penstock.broker.features.groups.OrderingChange;
 import dev.penstock.broker.features.groups.api.GroupMembers;
 import dev.penstock.broker.features.groups.api.NewConsumer;
 import dev.penstock.broker.features.groups.api.PartialChange;
@@ -45,6 +47,11 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
     record CommonChange(
             @Doc(PartialChange.OF_FILTER) @As(FilterMembers.class)
             Optional<EventFilter> filter) {}
+
+    /** The members of a change of a webhook beside the settings. */
+    record WebhookMembers(
+            @JsonUnwrapped CommonChange common,
+            @Doc(GroupMembers.OF_ORDERING) Optional<GroupConfig.Ordering> ordering) {}
 
     record Typed(String type) {}
 
@@ -113,18 +120,21 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
         SinkType type = destinations.type(sink.type());
         ObjectNode body = normalized(type, request);
         for (String fixed : List.of("name", "type", "stream", "ordering", "key_columns")) {
-            if (body.has(fixed)) {
+            if (body.has(fixed) && !(fixed.equals("ordering") && sink.kind() == ConsumerKind.WEBHOOK)) {
                 throw HttpFailure.invalid(
                         "the member '" + fixed + "' of a sink cannot be changed; create another sink");
             }
         }
-        CommonChange common = RecordReader.readBeside(CommonChange.class, body, names(settingsOf(type)));
-        GroupChange group = GroupMembers.change(
+        WebhookMembers members = RecordReader.readBeside(WebhookMembers.class, body, names(settingsOf(type)));
+        GroupChange ofSettings = GroupMembers.change(
                 SettingValues.read(GroupSettings.ALL, body),
-                common.filter,
+                members.common.filter,
                 destinations.codec(),
                 sink.name(),
                 Optional.of(sink.group()));
+        GroupChange group = members.ordering
+                .map(ordering -> OrderingChange.of(ofSettings, ordering))
+                .orElse(ofSettings);
         GroupConfig stored = sink.group().config();
         KindSettings.checkChange(sink.kind(), sink.name(), stored, group.applyTo(stored));
         // A change of no part of a secret must not replace one that is unreadable.

@@ -225,6 +225,7 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                         stream,
                         DocumentRequest.ofTimer(
                                 TimerSettings.ofCreation(body.rule().settings(), timers.presentRequest(body.name()))))))
+                .thenCompose(stored -> recorded(stored, body.rule().settings()))
                 .thenApply(TimerApi::stored);
     }
 
@@ -237,7 +238,14 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                                         timers.presentRequest(name).orElse(was.request()))
                                 .changedBy(TimerSettings.NOT_KEPT.changedBy(change.settings())),
                         true)
+                .thenCompose(stored -> recorded(stored, change.settings()))
                 .thenApply(TimerApi::stored);
+    }
+
+    private CompletableFuture<DocumentService.Stored> recorded(DocumentService.Stored timer, SettingValues given) {
+        return given.get(TimerSettings.MAX_OVERDUE).isPresent()
+                ? timers.withChosenLimit(timer)
+                : CompletableFuture.completedFuture(timer);
     }
 
     private CompletableFuture<String> stream(TimerRule rule) {

@@ -53,7 +53,13 @@ public record TimerResources(DocumentService timers, SourceResources sources) im
     public void write(Change change, Run run) {
         Wanted wanted = wanted(change.resource());
         sources.await(wanted.stream(), false, run);
-        (change.creates() ? timers.create(wanted) : timers.update(wanted.name(), present -> wanted, false)).join();
+        DocumentService.Stored stored = (change.creates()
+                        ? timers.create(wanted)
+                        : timers.update(wanted.name(), present -> wanted, false))
+                .join();
+        if (change.sets(TimerSettings.MAX_OVERDUE.name())) {
+            timers.withChosenLimit(stored).join();
+        }
     }
 
     @Override

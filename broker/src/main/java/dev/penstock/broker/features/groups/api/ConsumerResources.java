@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.groups.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
@@ -10,6 +9,7 @@ import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.text.DurationText;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.StreamRulesCache;
+import dev.penstock.broker.engine.planning.OrderSwitch;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
 import dev.penstock.broker.engine.resources.Kind;
@@ -18,6 +18,7 @@ import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.engine.resources.StoredValues;
 import dev.penstock.broker.engine.settings.HidingDefaults;
+import dev.penstock.broker.features.groups.OrderingChange;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.SourceResources;
 import dev.penstock.broker.features.streams.api.TransformMembers;
@@ -29,6 +30,7 @@ import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
@@ -63,7 +65,7 @@ public record ConsumerResources(
         List<ObjectNode> all = new ArrayList<>();
         try (MachineView view = state.openView()) {
             for (GroupState group : view.groups()) {
-                if (sectionOf(ConsumerKind.of(view, group)).equals(Optional.of(kind))) {
+                if (Kind.of(ConsumerKind.of(view, group)).equals(Optional.of(kind))) {
                     ObjectNode members = members(view, group);
                     own.add(members, view, group);
                     all.add(members);
@@ -73,22 +75,12 @@ public record ConsumerResources(
         return all;
     }
 
-    /** The client of Prisma Pulse creates its streams, so a resource file has none of them. */
-    private static Optional<Kind> sectionOf(ConsumerKind kind) {
-        return switch (kind.delivery()) {
-            case PULL -> Optional.of(kind.can(Ability.SEND) ? Kind.QUEUE : Kind.GROUP);
-            case WEBHOOK -> Optional.of(Kind.WEBHOOK);
-            case SINK -> Optional.of(Kind.SINK);
-            case PULSE -> Optional.empty();
-        };
-    }
-
     private ObjectNode members(MachineView view, GroupState group) {
         GroupConfig config = group.config();
         ObjectNode members = Member.object()
                 .put("name", group.name())
                 .put("stream", view.stream(group.streamId()).orElseThrow().name())
-                .put("ordering", config.ordering() == GroupConfig.Ordering.KEY ? "key" : "none")
+                .put("ordering", OrderSwitch.wanted(config) == GroupConfig.Ordering.KEY ? "key" : "none")
                 // An offset or an LSN would mean nothing in a cluster that is built from the file.
                 .put("start", group.requestedStart() instanceof StartPosition.Earliest ? "earliest" : "latest")
                 .put("delay", DurationText.ofMillis(config.delayMillis()));
@@ -166,8 +158,11 @@ public record ConsumerResources(
             declared(group).filter().ifPresent(change::filter);
         }
         own.accept(change);
-        return change.build()
+        GroupChange all = change.build()
                 .withSettings(values.codec().change(given, GroupSettings.owner(group.name()), TaggedFields.NONE));
+        return update.sets("ordering")
+                ? OrderingChange.of(all, declared(group).ordering().orElseThrow())
+                : all;
     }
 
     public void check(Change change, GroupConfig config, Checks checks) {
@@ -182,6 +177,12 @@ public record ConsumerResources(
         if (change.creates()) {
             checkName(group, ordered, checks);
             checkStart(group, config.filter(), checks);
+        } else if (change.sets("ordering")) {
+            checkName(group, ordered, checks);
+            checks.require(
+                    inView(view -> view.supports(Feature.SOURCE_DEFINITIONS)),
+                    "ordering",
+                    "the order can be switched on only when the upgrade is finished; run `penstock cluster finalize-upgrade`");
         }
         if (change.sets("dead_letter_group") && !config.deadLetterGroup().isEmpty()) {
             checkDeadLetterGroup(group, config.deadLetterGroup(), checks);
@@ -220,7 +221,9 @@ public record ConsumerResources(
                                 + (group.kind() == Kind.SINK
                                         ? " If it keeps rows, a new condition on them starts a backfill of its tables."
                                         : "")
-                        : ofOwnMembers.getOrDefault(member, ""));
+                        : member.equals("ordering")
+                                ? "It keeps its position and its messages, and delivers the changes of each row in order from then on."
+                                : ofOwnMembers.getOrDefault(member, ""));
             case DELETE ->
                 List.of("The " + group.kind().word()
                         + " loses its position, its unacknowledged messages and its dead letters.");

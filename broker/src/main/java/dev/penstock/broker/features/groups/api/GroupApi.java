@@ -16,12 +16,12 @@ import dev.penstock.broker.features.groups.GroupCatalog;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
+import dev.penstock.broker.features.groups.OrderingChange;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.broker.features.streams.api.FilterMembers;
-import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Scope;
 import dev.penstock.broker.http.bind.As;
@@ -89,7 +89,11 @@ record GroupApi(
     @JsonTypeName("GroupChange")
     record Update(
             @JsonUnwrapped @As(Settings.class) SettingValues settings,
-            @Doc("It cannot be changed.") Optional<GroupConfig.Ordering> ordering,
+            @Doc(GroupMembers.OF_ORDERING) Optional<GroupConfig.Ordering> ordering,
+
+            @Doc(
+                    "Only for a queue: the age at which a message that nobody has received is deleted, such as `4d`. An empty text keeps such messages.")
+            Optional<String> messageRetention,
 
             @Doc(PartialChange.OF_FILTER) @As(FilterMembers.class)
             Optional<EventFilter> filter) {}
@@ -129,8 +133,8 @@ record GroupApi(
                         .onLeader(Repeat.SAFE),
                 API.patch(ONE, Access.admin())
                         .named("updateGroup", """
-                                Change the given settings. A new filter or mode applies from `scan` on. `stream`, \
-                                `ordering` and `key_columns` cannot be changed. A `transform` keeps the parts that \
+                                Change the given settings. A new filter or mode applies from `scan` on. `stream` \
+                                and `key_columns` cannot be changed. A `transform` keeps the parts that \
                                 the request does not name, and `{}` removes all. An empty `dead_letter_group` \
                                 removes it.""")
                         .parameters(GroupPath.class)
@@ -218,24 +222,18 @@ record GroupApi(
         Optional<GroupState> present = groups.state(name);
         Update request = RecordReader.read(
                 Update.class, PartialChange.completed(exchange.request().json(), present), "");
-        GroupChange change = GroupMembers.change(request.settings(), request.filter(), codec, name, present);
+        GroupChange ofSettings = GroupMembers.change(request.settings(), request.filter(), codec, name, present);
+        GroupChange ofQueue = request.messageRetention()
+                .flatMap(text -> present.map(queue -> GroupResources.withRetention(ofSettings, queue.config(), text)))
+                .orElse(ofSettings);
+        GroupChange change = request.ordering()
+                .map(ordering -> OrderingChange.of(ofQueue, ordering))
+                .orElse(ofQueue);
         change.deadLetterGroup().ifPresent(target -> GroupMembers.checkDeadLetterGroup(groups, name, target));
-        CompletableFuture<Void> allowed = request.ordering()
-                .map(ordering -> requireOrdering(name, ordering))
-                .orElse(CompletableFuture.completedFuture(null));
-        FilterCheck check = backfills.filterCheck();
-        return allowed.thenCompose(same -> groups.update(name, change))
-                .thenApplyAsync(done -> reply(done, check.warnings(done.group(), done.stream())), exchange.executor());
-    }
 
-    /** The stored rows of unacknowledged messages depend on the ordering. */
-    private CompletableFuture<Void> requireOrdering(String name, GroupConfig.Ordering wanted) {
-        return readers.read(() -> groups.describe(name)).thenAccept(found -> {
-            if (found.group().config().ordering() != wanted) {
-                throw HttpFailure.invalid(
-                        "expected no other 'ordering': it cannot be changed; create another group and seek it where this one is");
-            }
-        });
+        FilterCheck check = backfills.filterCheck();
+        return groups.update(name, change)
+                .thenApplyAsync(done -> reply(done, check.warnings(done.group(), done.stream())), exchange.executor());
     }
 
     private Reply<Group> reply(GroupWriter.Updated updated, List<Warning> warnings) {

@@ -14,6 +14,9 @@ import java.util.Optional;
 /** Turns the settings and the filter of a request into the change of a group. Stateless. */
 public final class GroupMembers {
 
+    public static final String OF_ORDERING =
+            "`key` switches on the order of a group or a webhook, which keeps its messages. It cannot be switched off.";
+
     private GroupMembers() {}
 
     /** @param known the group as it is now, if it exists */

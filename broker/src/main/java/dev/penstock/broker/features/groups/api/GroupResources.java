@@ -13,7 +13,9 @@ import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceDefinition;
 import dev.penstock.broker.engine.resources.ResourceStore;
+import dev.penstock.broker.features.groups.Choice;
 import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -161,7 +163,21 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
                                 .toList());
             }
         });
-        groups.update(group.name(), update, stored -> attributes).join();
+        GroupChange named = change.sets(MESSAGE_RETENTION.name()) ? Choice.MESSAGE_RETENTION.namedBy(update) : update;
+        groups.update(group.name(), named, stored -> attributes).join();
+    }
+
+    /** Adds the retention of a queue to a change. An empty text stands for none. */
+    static GroupChange withRetention(GroupChange change, GroupConfig present, String text) {
+        QueueConfig queue =
+                present.queue().orElseThrow(() -> HttpFailure.invalid("expected 'message_retention' only for a queue"));
+        long millis = text.isEmpty()
+                ? QueueConfig.NO_RETENTION
+                : SettingValues.of(OF_QUEUE, Map.of(MESSAGE_RETENTION.name(), text))
+                        .get(MESSAGE_RETENTION)
+                        .orElseThrow();
+        return Choice.MESSAGE_RETENTION.namedBy(
+                change.withQueue(new QueueConfig(queue.maxMessageBytes(), millis, queue.contentBasedDeduplication())));
     }
 
     @Override

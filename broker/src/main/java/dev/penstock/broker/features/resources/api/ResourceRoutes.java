@@ -235,14 +235,15 @@ public final class ResourceRoutes {
                     "nothing was applied, because these groups would lose their positions, which needs 'allow_replace': "
                             + String.join(", ", replaced));
         }
-        write(checked, exchange);
+        write(checked.changes(), exchange);
+        write(resources.get().choices(request.wanted().resources()), exchange);
         return checked;
     }
 
-    private void write(Plan checked, Exchange exchange) {
+    private void write(List<Change> changes, Exchange exchange) {
         BooleanSupplier isLate = () -> exchange.abandoned() || exchange.leftOf(WAIT_MILLIS) == 0;
         ClusterResources cluster = resources.get();
-        List<Change> changes = checked.changes();
+
         for (int made = 0; made < changes.size(); made++) {
             Change change = changes.get(made);
             try {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.protocols.sqs.operations;
 
+import dev.penstock.broker.features.groups.Choice;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.http.Response;
@@ -55,13 +56,21 @@ final class SetQueueAttributes implements RouteHandler {
                         exchange,
                         queue,
                         described,
-                        RequestedAttributes.change(
-                                queue.fifo(),
-                                queue.group().queue(),
-                                others,
-                                queues.attributes(queue, described),
-                                target),
+                        naming(
+                                wanted,
+                                RequestedAttributes.change(
+                                        queue.fifo(),
+                                        queue.group().queue(),
+                                        others,
+                                        queues.attributes(queue, described),
+                                        target)),
                         verbatim));
+    }
+
+    private static GroupChange naming(Map<String, String> wanted, GroupChange change) {
+        return wanted.containsKey("MessageRetentionPeriod") && change.queue().isPresent()
+                ? Choice.MESSAGE_RETENTION.namedBy(change)
+                : change;
     }
 
     private CompletableFuture<Response> set(

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.delivery.BlockingTruncate;
 import dev.penstock.broker.engine.events.RowChanges;
+import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.tasks.LeaderSteps;
+import dev.penstock.broker.features.groups.OrderSwitchTask;
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
@@ -15,11 +17,14 @@ import dev.penstock.broker.http.TestNode;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Feature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +95,105 @@ class OrderApiTest extends OnTestNode {
             assertThat(next).map(OrderApiTest::said).containsExactly(expected);
             delete("g", next.getFirst());
         }
+    }
+
+    /** Returns the receipt of each message. Unlike SQS under the plain name, this route may return several messages of a row. */
+    private Map<String, JsonNode> take() throws IOException {
+        Map<String, JsonNode> receipts = new LinkedHashMap<>();
+        for (JsonNode message : call("POST", "/g/receive", "{'max':10}").get("messages")) {
+            receipts.put(
+                    message.at("/event/action").asText()
+                            + message.at("/event/record/id").asText(),
+                    message.get("receipt"));
+        }
+        return receipts;
+    }
+
+    private void switchOnTheOrder() throws IOException {
+        call("PATCH", "/g", "{'ordering':'key'}");
+    }
+
+    @Test
+    void shouldSwitchOnTheOrderBesideLeasesRetriesDelaysAndDeadLetters() throws IOException {
+        // given
+        call("POST", "", "{'name':'g','ordering':'none'}");
+        orders.insert(1, "new", "")
+                .insert(2, "new", "")
+                .update(2, "paid", "")
+                .insert(3, "new", "")
+                .insert(4, "new", "");
+        changes.commit();
+        List<JsonNode> before = receive("g");
+        fail("g", before.get(1));
+        fail("g", before.get(2));
+        sqs(
+                "ChangeMessageVisibility",
+                "{'QueueUrl':'g','VisibilityTimeout':600,'ReceiptHandle':"
+                        + before.get(3).get("ReceiptHandle") + "}");
+        call("PATCH", "/g", "{'max_deliveries':1}");
+        fail("g", before.get(4));
+        LeaderSteps.makeDeadLetters(node.stored);
+        call("PATCH", "/g", "{'max_deliveries':0}");
+        orders.update(1, "paid", "").update(3, "paid", "").insert(5, "new", "").update(5, "paid", "");
+        changes.commit();
+
+        // when
+        switchOnTheOrder();
+
+        // then
+        Map<String, JsonNode> first = take();
+        assertThat(first.keySet()).containsExactly("insert2", "insert5");
+        assertThat(take()).isEmpty();
+        delete("g", before.get(0));
+        call("POST", "/g/ack", "{'receipts':" + first.values() + "}");
+        assertThat(take().keySet()).containsExactly("update2", "update1", "update5");
+        delete("g", before.get(3));
+        assertThat(take().keySet()).containsExactly("update3");
+        call("POST", "/g/redrive", "{}");
+        assertThat(take().keySet()).containsExactly("insert4");
+    }
+
+    @Test
+    void shouldTakeNoNewEventsUntilItCanSwitchOnTheOrder() throws IOException {
+        // given
+        call("POST", "", "{'name':'g','ordering':'none'}");
+        truncateBetweenInserts();
+        List<JsonNode> leased = receive("g");
+
+        // when
+        switchOnTheOrder();
+        orders.insert(9, "new", "");
+        changes.commit();
+
+        // then
+        assertThat(receive("g"))
+                .as("while a message has passed an unacknowledged truncate")
+                .isEmpty();
+        for (JsonNode message : leased) {
+            delete("g", message);
+        }
+        try (MachineView view = node.stored.openView()) {
+            node.stored
+                    .submit(new OrderSwitchTask(new LargeEventTurn()).due(view, 0))
+                    .join();
+        }
+        assertThat(call("GET", "/g", "").get("ordering").asText()).isEqualTo("key");
+        assertThat(receive("g")).map(OrderApiTest::said).containsExactly("insert9");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"g.standard", "jobs", "twin"})
+    void shouldRefuseTheOrderForWhatCannotHaveIt(String name) throws IOException {
+        call("POST", "", "{'name':'g.standard'}");
+        sqs("CreateQueue", "{'QueueName':'jobs'}");
+        call("POST", "", "{'name':'twin','ordering':'none'}");
+        call("POST", "", "{'name':'twin.fifo'}");
+
+        RawClient.RawResponse refused =
+                client.call("PATCH", "/v1/groups/" + name, TestNode.ADMIN, "{\"ordering\":\"key\"}");
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.text()).contains("cannot be changed");
     }
 
     @Test
