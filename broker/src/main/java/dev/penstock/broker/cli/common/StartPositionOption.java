@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.common;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.base.text.TypedPosition;
 import dev.penstock.client.StartAt;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -68,10 +70,11 @@ public final class StartPositionOption {
         return () -> {
             String name = URLEncoder.encode(stream.get(), StandardCharsets.UTF_8);
             try {
-                return Instant.parse(new ObjectMapper()
-                        .readTree(session.client().json("/v1/streams/" + name + "/clock"))
-                        .path("time")
-                        .asText());
+                JsonNode clock = new ObjectMapper().readTree(session.client().json("/v1/streams/" + name + "/clock"));
+                if (clock.hasNonNull("warning")) {
+                    session.warn(List.of(clock.path("warning").asText()));
+                }
+                return Instant.parse(clock.path("time").asText());
             } catch (JsonProcessingException e) {
                 throw new CommandFailed(ExitCode.FAILURE, "the node did not tell the time: " + e.getMessage(), "");
             }

@@ -5,7 +5,6 @@ import static dev.penstock.broker.features.streams.api.StreamApi.API;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.penstock.base.ports.CommandExecutor;
-import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.SourceCommits;
 import dev.penstock.base.text.TypedPosition;
 import dev.penstock.broker.http.HttpFailure;
@@ -23,6 +22,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes for positions that need a clock or a zone: the clock itself, and the reading of a typed position. Thread-safe. */
@@ -31,8 +31,12 @@ record ClockApi(SourceCommits sources, ReaderPool readers) {
     record ClockQuery(@As(GroupNames.OfStream.class) String stream) {}
 
     record StreamClock(
-            @Doc("By the clock of the source's database, or by that of the leader if there is no such source.")
-            Instant time) {}
+            @Doc(
+                    "By the clock of the source's database, or by that of the node if there is no such source or it is not read.")
+            Instant time,
+
+            @Doc("Only if the source is not read: why the time is that of the node.")
+            Optional<String> warning) {}
 
     record PositionQuery(
             @As(GroupNames.OfStream.class) String stream,
@@ -72,7 +76,8 @@ record ClockApi(SourceCommits sources, ReaderPool readers) {
             case TypedPosition.AtOffset(String digits) -> completedFuture(StartPositions.parse(digits, "text"));
             case TypedPosition.AtLsn(String lsn) -> completedFuture(StartPositions.parse(lsn, "text"));
             case TypedPosition.AtTime at -> completedFuture(StartPositions.at(at.time()));
-            case TypedPosition.Ago ago -> now(query.stream()).thenApply(now -> StartPositions.at(now.minus(ago.age())));
+            case TypedPosition.Ago ago ->
+                now(query.stream()).thenApply(now -> StartPositions.at(now.time.minus(ago.age())));
         };
     }
 
@@ -99,22 +104,25 @@ record ClockApi(SourceCommits sources, ReaderPool readers) {
                 .parameters(ClockQuery.class)
                 .returns(200, StreamClock.class, "The time.")
                 .fails(SOURCE_UNAVAILABLE)
-                .handle(call -> now(call.parameters().stream()).thenApply(time -> Reply.ok(new StreamClock(time))))
+                .handle(call -> now(call.parameters().stream()).thenApply(Reply::ok))
                 .onLeaderIfAny();
     }
 
-    private CompletableFuture<Instant> now(String stream) {
+    private CompletableFuture<StreamClock> now(String stream) {
         return readers.read(() -> sources.hasSource(stream))
-                .thenCompose(hasSource -> hasSource ? ofDatabase(stream) : completedFuture(Instant.now()));
+                .thenCompose(hasSource -> hasSource
+                        ? ofDatabase(stream)
+                        : completedFuture(new StreamClock(Instant.now(), Optional.empty())));
     }
 
-    private CompletableFuture<Instant> ofDatabase(String source) {
-        return sources.now(source).exceptionally(failure -> {
-            Refused refused = CommandExecutor.refusalOf(failure);
-            throw new Refused(
-                    refused.code(),
-                    "a relative time needs the clock of Postgres, but " + refused.getMessage()
-                            + "; name the time itself, such as 2026-11-21T10:00:00Z, or an offset");
-        });
+    /** People look at the last hour just when a source stands still, so that must not be refused. */
+    private CompletableFuture<StreamClock> ofDatabase(String source) {
+        return sources.now(source)
+                .thenApply(time -> new StreamClock(time, Optional.empty()))
+                .exceptionally(failure -> new StreamClock(
+                        Instant.now(),
+                        Optional.of(
+                                "the time is counted back by the clock of the node and not by that of Postgres, because "
+                                        + CommandExecutor.refusalOf(failure).getMessage())));
     }
 }
