@@ -157,7 +157,7 @@ class PenstockClient:
             actions: Such as `insert`.
             where: An expression such as `record.amount > 100`.
             transform: What to get of each event.
-            accept: The risks to run on purpose, such as `missing_old_values`.
+            accept: The limitations to accept, such as `missing_old_values`.
             stop: Ends the loop when it is set.
             on_retry: Learns of each fault that passes. By default that is logged, at most once a minute.
 

@@ -16,7 +16,7 @@ export interface FollowOptions extends Start {
     where?: string | undefined;
     /** What to get of each event. Where it fails, an item comes for which `isTransformError` is true. */
     transform?: Transform | undefined;
-    /** The risks to run on purpose. */
+    /** The limitations to accept. */
     accept?: readonly Risk[] | undefined;
     /** Ends the loop. */
     signal?: AbortSignal | undefined;

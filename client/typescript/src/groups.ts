@@ -39,7 +39,7 @@ export interface GroupSettings {
     remove_unmatched?: boolean;
     /** With false, a row that enters the filter comes with all its old values. */
     hide_unmatched?: boolean;
-    /** The risks to run on purpose. */
+    /** The limitations to accept. */
     accept?: readonly Risk[];
     visibility_timeout?: Duration;
     delay?: Duration;

@@ -59,7 +59,7 @@ async function consume(tab, url) {
     await press(tab, 'Create the group');
     await sees(tab, 'Before it is saved, Postgres has to send the old values of public.invoices.');
     await assertAccessible(tab);
-    await tick(tab, /^Accept the risk missing_old_values/);
+    await tick(tab, /^Accept the limitation missing_old_values/);
     await sees(tab, '--accept missing_old_values');
     await press(tab, 'Create the group');
 

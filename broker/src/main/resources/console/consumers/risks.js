@@ -1,6 +1,6 @@
-// A refusal because of risks, with the offer to cure them and a checkbox that accepts each.
+// A refusal because of limitations, with the offer to cure them and a checkbox for each that can be accepted.
 import {useState} from 'preact/hooks';
-import {oldValuesStep, warningsOf} from '../sources/old-values.js';
+import {explained, oldValuesStep, warningsOf} from '../sources/old-values.js';
 import {Code} from '../ui/code.js';
 import {checkbox} from '../ui/form.js';
 import {h} from '../ui/h.js';
@@ -10,7 +10,7 @@ import {notice, problem} from '../ui/layout.js';
 const MEANINGS = {
     missing_old_values: 'It can miss deletes and changes that it could only recognize by their old values.',
     missing_large_values: 'Its updates can lack large values without saying so.',
-    unknown_names: 'It gets nothing for these names until they are published.',
+    unknown_names: 'It gets no values for these columns.',
     missed_events: 'It does not get all events that it seems to select.',
     unordered_tables: 'Changes of different tables do not wait for each other.',
     shared_target: 'Rows of different tables replace each other if they have the same key.',
@@ -24,7 +24,7 @@ const MEANINGS = {
 const causes = (stream, risks) => [
     notice('bad', 'Nothing was saved, because the results would be wrong.'),
     warningsOf(stream, {
-        warnings: risks.map(({cause, alternative}) => (alternative ? `${cause}. ${alternative}.` : cause)),
+        warnings: risks.map(explained),
         needs_full_identity: risks.flatMap((one) => one.needs_full_identity),
     }),
     risks.filter((one) => one.sql && one.needs_full_identity.length === 0).map(({sql}) => Code({label: 'SQL', text: sql})),
@@ -43,10 +43,11 @@ export function useRisks(stream, stored = []) {
     function failure(error) {
         const risks = error?.risks ?? [];
         const shown = risks.every((one) => one.needs_full_identity.length > 0) ? oldValuesStep : causes;
-        const names = [...new Set([...ticked, ...risks.map(({risk}) => risk)])].toSorted();
+        const offered = risks.every(({acceptable}) => (acceptable ?? 'yes') === 'yes') ? risks : [];
+        const names = [...new Set([...ticked, ...offered.map(({risk}) => risk)])].toSorted();
         return [
             risks.length > 0 ? shown(stream, risks) : problem(error),
-            names.length > 0 && h('div.stack.close', names.map((name) => checkbox(`Accept the risk ${name}`, ticked.includes(name),
+            names.length > 0 && h('div.stack.close', names.map((name) => checkbox(`Accept the limitation ${name}`, ticked.includes(name),
                 (isOn) => setTicked(isOn ? [...ticked, name] : ticked.filter((other) => other !== name)), MEANINGS[name]))),
         ];
     }

@@ -76,7 +76,7 @@ export function settingsCard(group, actions) {
             h('span.hint', h('a', {href: events}, 'See the events that it selects'))]],
         group.transform ? ['Transform', isolated(transformText(group.transform))] : undefined,
         can(group, 'rows') && ['Gets', group.mode === 'rows' ? 'the newest version of each row, and no deletes' : 'every change'],
-        group.accept?.length ? ['Accepted risks', group.accept.join(', ')] : false,
+        group.accept?.length ? ['Accepted limitations', group.accept.join(', ')] : false,
         group.remove_unmatched !== undefined && ['Rows that stop matching', group.remove_unmatched ? 'are deleted' : 'stay'],
         group.hide_unmatched !== undefined && ['Old values of rows that begin to match', group.hide_unmatched ? 'are hidden' : 'are shown'],
         ['Order', group.ordering === 'key' ? `in order for each ${group.queue ? 'message group' : 'row'}` : 'any order'],

@@ -58,12 +58,16 @@ const Offer = component(({source, tables}) => {
 /** Other words at the beginning of a warning can be names. @param {string} word */
 const capitalized = (word) => word.charAt(0).toUpperCase() + word.slice(1);
 
+/** Returns what to do about a refusal, its reason, and what else works. @param {Api.RefusedRisk} risk */
+export const explained = ({fix, cause, alternative}) =>
+    (fix ? [fix, `Reason: ${cause}`, alternative] : [cause, alternative]).filter(Boolean).map((text) => (/[.?]$/.test(text) ? text : `${text}.`)).join(' ');
+
 /** The one step that ends a refusal, in its place. @param {string} stream @param {Api.RefusedRisk[]} risks */
 export function oldValuesStep(stream, risks) {
     const tables = [...new Set(risks.flatMap((one) => one.needs_full_identity))];
     return notice('warn', h('div.stack.close',
         h('strong', isolated(`Before it is saved, Postgres has to send the old values of ${listed(tables)}.`)),
-        risks.map(({cause, alternative}) => h('p', prose(sentence(alternative ? `${cause}. ${alternative}` : cause)))),
+        risks.map((risk) => h('p', prose(sentence(explained(risk))))),
         FullIdentity({source: stream, tables, sendsForm: true})));
 }
 

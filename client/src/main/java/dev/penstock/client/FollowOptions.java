@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * @param where filter expression such as {@code record.amount > 100}; empty = all
  * @param onRetry called for each temporary fault, such as a node that stops
  * @param transform what the reader gets of each event
- * @param accept the risks to run on purpose, such as {@code missing_old_values}
+ * @param accept the limitations to accept, such as {@code missing_old_values}
  */
 public record FollowOptions(
         String from,

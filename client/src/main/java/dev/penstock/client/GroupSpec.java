@@ -139,7 +139,7 @@ public final class GroupSpec {
         return with("transform", transform);
     }
 
-    /** Runs these risks on purpose, such as {@code missing_old_values}. The node refuses those that are not named. */
+    /** Accepts the present causes of these limitations, such as {@code missing_old_values}. The node refuses a group with any other. */
     public GroupSpec accepting(String... risks) {
         return with("accept", List.of(risks));
     }

@@ -20,7 +20,7 @@ public final class Timers {
      * @param maxOverdue a duration such as {@code 1d}, or empty for no limit. A row that is more overdue when it is written is late. The default is
      *     seven days.
      * @param lateRows {@code hold}, which is the default, or {@code skip}
-     * @param accept the risks to run on purpose, which are otherwise refused, such as {@code time_zone}
+     * @param accept the limitations to accept, for which the timer is otherwise refused, such as {@code time_zone}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Rule(

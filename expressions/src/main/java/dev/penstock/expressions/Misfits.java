@@ -1,5 +1,6 @@
 package dev.penstock.expressions;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.text.DidYouMean;
 import dev.penstock.base.text.Excerpt;
@@ -30,8 +31,16 @@ public final class Misfits {
     /** A column of the table whose events the filter compares. */
     public record Column(ColumnType type, Collation collation) {}
 
-    /** @param text the end of a sentence that begins with the column and its type */
-    public record Misfit(Risk risk, String text) {}
+    /**
+     * @param hazard its cause is the end of a sentence that begins with the column and its type
+     * @param kind a word for the cause, which is stored when that is accepted
+     * @param literal the literal that cannot match, as the filter may have it; else empty
+     * @param meant the literal that was probably meant in its place
+     */
+    public record Misfit(Hazard hazard, String kind, String literal, Optional<String> meant) {}
+
+    /** The kind of a comparison with a label that its enum lacks. */
+    public static final String NO_LABEL = "label";
 
     private final ComparedColumn compared;
     private final Function<RowMember, Optional<Column>> columns;
@@ -64,38 +73,39 @@ public final class Misfits {
     /** A cast says how the values are read, but not in which zone. */
     private Optional<Misfit> first() {
         boolean isCast = compared.own.isCastToTime() || compared.other.isCastToTime();
-        Optional<String> wrong = isCast || type == ComparedType.UNTYPED
+        Optional<Misfit> wrong = isCast || type == ComparedType.UNTYPED
                 ? Optional.empty()
                 : ofType().or(this::ofOtherColumns)
                         .or(this::ofText)
                         .or(() -> compared.other.literal().flatMap(this::ofLiteral));
-        return wrong.map(text -> new Misfit(Risk.MISSED_EVENTS, text))
-                .or(() -> ofZone().map(text -> new Misfit(Risk.TIME_ZONE, text)));
+        return wrong.or(this::ofZone);
     }
 
-    private Optional<String> ofType() {
+    private Optional<Misfit> ofType() {
         boolean isWholeArray = declared.array()
                 && !compared.own.ofElements()
                 && compared.member.path().stream().noneMatch(MemberTree.Step.Index.class::isInstance);
         if (isWholeArray) {
-            return Optional.of("which is no single value; test for an element with "
-                    + compared.other.literal().map(Misfits::written).orElse("VALUE") + " in " + name());
+            return never(
+                    "which is no single value",
+                    "Test for an element with "
+                            + compared.other.literal().map(Misfits::written).orElse("VALUE") + " in " + name(),
+                    "");
         }
         if (is(Use.ORDER) && (type == ComparedType.ENUM || type == ComparedType.OTHER)) {
-            return Optional.of(
-                    type == ComparedType.ENUM
-                            ? "whose labels would be ordered as text; list them with in"
-                            : "whose values would be ordered as text" + asText());
+            return type == ComparedType.ENUM
+                    ? differs("order", "whose labels would be ordered as text", "List the labels with in")
+                    : differs("order", "whose values would be ordered as text", asText());
         }
         if (type == ComparedType.OTHER) {
-            return Optional.of("which Postgres does not compare by its text" + asText());
+            return differs("equality", "which Postgres does not compare by its text", asText());
         }
         return is(Use.PATTERN) && !type.isText() && type != ComparedType.UUID
-                ? Optional.of("which is no text" + asText())
+                ? differs("pattern", "which is no text", asText())
                 : Optional.empty();
     }
 
-    private Optional<String> ofOtherColumns() {
+    private Optional<Misfit> ofOtherColumns() {
         return Stream.concat(compared.own.members(), is(Use.PATTERN) ? Stream.empty() : compared.other.members())
                 .filter(member -> {
                     ComparedType other = typeOf(member);
@@ -104,18 +114,22 @@ public final class Misfits {
                             && !(other.isPointInTime() && type.isPointInTime());
                 })
                 .findFirst()
-                .map(member -> "and Postgres would convert it or "
-                        + RowMember.of(member).text()
-                        + ", which has another type; say how both are read with string(), double() or timestamp()");
+                .flatMap(member -> differs(
+                        "conversion of " + RowMember.of(member).text(),
+                        "and Postgres would convert it or "
+                                + RowMember.of(member).text() + ", which has another type",
+                        "Say how both columns are read with string(), double() or timestamp()"));
     }
 
-    private Optional<String> ofText() {
+    private Optional<Misfit> ofText() {
         if (!type.isText() || type == ComparedType.ENUM) {
             return Optional.empty();
         }
         if (collation == Collation.NONDETERMINISTIC) {
-            return Optional.of("and a nondeterministic collation, by which different texts can be equal" + asText()
-                    + ", or lower(" + name() + ") to ignore its case");
+            return differs(
+                    "nondeterministic",
+                    "and a nondeterministic collation, by which different texts can be equal",
+                    asText() + ", or lower(" + name() + ") to ignore its case");
         }
         ValueType kind = compared.other.expression().kind();
         if (kind != ValueType.TEXT && kind != ValueType.ANY) {
@@ -125,22 +139,27 @@ public final class Misfits {
                 compared.other.literal().filter(Value.Text.class::isInstance).map(Conversion::text);
         boolean isOfColumns = compared.other.members().findAny().isPresent();
         if (is(Use.ORDER) && (isOfColumns || text.filter(Misfits::readsAsValue).isPresent())) {
-            return Optional.of(
-                    "which Postgres orders as text, also if it reads as a number or a time; say how it is read with string("
-                            + name() + "), double(" + name() + ") or timestamp(" + name() + ")");
+            return differs(
+                    "order of values",
+                    "which Postgres orders as text, also if it reads as a number or a time",
+                    "Say how it is read with string(" + name() + "), double(" + name() + ") or timestamp(" + name()
+                            + ")");
         }
         if (is(Use.ORDER) && collation == Collation.LANGUAGE) {
-            return Optional.of(
-                    "and the collation of a language, whose order a filter does not have; to order it by code point, write string("
-                            + name() + ")");
+            return differs(
+                    "language",
+                    "and the collation of a language, whose order a filter does not have",
+                    "To order by code point, write string(" + name() + ")");
         }
         boolean foldsOnlyAscii =
                 type == ComparedType.CASELESS && (collation == Collation.C || locale.collation() == Collation.C);
         return foldsOnlyAscii
                         && (isOfColumns
                                 || text.filter(Misfits::hasCaseBeyondAscii).isPresent())
-                ? Optional.of("and the collation C, in which only the letters of ASCII have a case" + asText()
-                        + ", or lower(" + name() + ") to ignore the case of all letters")
+                ? differs(
+                        "case",
+                        "and the collation C, in which only the letters of ASCII have a case",
+                        asText() + ", or lower(" + name() + ") to ignore the case of all letters")
                 : Optional.empty();
     }
 
@@ -154,7 +173,7 @@ public final class Misfits {
         return text.codePoints().anyMatch(c -> c > 0x7f && Character.toLowerCase(c) != Character.toUpperCase(c));
     }
 
-    private Optional<String> ofLiteral(Value literal) {
+    private Optional<Misfit> ofLiteral(Value literal) {
         String text = String.valueOf(Conversion.text(literal));
         if (is(Use.PATTERN)) {
             return Optional.empty();
@@ -176,18 +195,27 @@ public final class Misfits {
         };
     }
 
-    private Optional<String> ofLabel(Value literal, String text) {
+    private Optional<Misfit> ofLabel(Value literal, String text) {
         List<String> labels = declared.labels();
-        return labels.isEmpty() || labels.contains(text)
-                ? Optional.empty()
-                : Optional.of("which has no label " + written(literal)
-                        + DidYouMean.nearest(text, labels, label -> label)
-                                .map(label -> "; did you mean '" + label + "'?")
-                                .orElse(""));
+        if (labels.isEmpty() || labels.contains(text)) {
+            return Optional.empty();
+        }
+        Optional<String> meant =
+                DidYouMean.nearest(text, labels, label -> label).map(label -> "'" + label + "'");
+        Hazard hazard = Hazard.of(
+                        Risk.UNKNOWN_NAMES,
+                        "which has no label " + written(literal)
+                                + meant.map(label -> "; did you mean " + label + "?")
+                                        .orElse(""),
+                        "")
+                .fixedBy(Hazard.Fix.of(
+                        meant.map(label -> "Write " + label).orElse("Compare " + name() + " with a label of its type")))
+                .with(Hazard.Acceptable.UNTIL_MIGRATION);
+        return Optional.of(new Misfit(hazard, NO_LABEL, written(literal), meant));
     }
 
     /** A numeric is a string in the event, and its zeros after the point make it another text than the literal. */
-    private Optional<String> ofNumber(Value literal, String text) {
+    private Optional<Misfit> ofNumber(Value literal, String text) {
         if (!(literal instanceof Value.Text) || Conversion.number(literal) == null) {
             return unless(literal instanceof Value.Numeric, "a number such as 1000.5", literal);
         }
@@ -195,8 +223,10 @@ public final class Misfits {
                         || (Numeral.isWrittenByPostgres(text)
                                 && !(is(Use.EQUALITY) && declared.name().equals("numeric")))
                 ? Optional.empty()
-                : Optional.of(
-                        "and would be compared with " + written(literal) + " as text; write the number without quotes");
+                : never(
+                        "and would be compared with " + written(literal) + " as text",
+                        "Write the number without quotes",
+                        written(literal));
     }
 
     private static boolean isSpecial(String number) {
@@ -204,7 +234,7 @@ public final class Misfits {
     }
 
     /** Postgres reads a text as a real, and a number as a double precision. An event has the shortest digits that mean its real. */
-    private static Optional<String> ofReal(Value literal, String text) {
+    private Optional<Misfit> ofReal(Value literal, String text) {
         if (isSpecial(text)) {
             return Optional.empty();
         }
@@ -221,12 +251,14 @@ public final class Misfits {
                 && (literal instanceof Value.Text || new BigDecimal(real).compareTo(shortest) == 0);
         return agrees
                 ? Optional.empty()
-                : Optional.of("which cannot have the exact value " + written(literal) + "; write '"
-                        + shortest.stripTrailingZeros().toPlainString()
-                        + "' with its quotes, which Postgres reads as a real too");
+                : never(
+                        "which cannot have the exact value " + written(literal),
+                        "Write '" + shortest.stripTrailingZeros().toPlainString()
+                                + "' with its quotes, which Postgres reads as a real too",
+                        written(literal));
     }
 
-    private Optional<String> ofMoment(Value literal, String text) {
+    private Optional<Misfit> ofMoment(Value literal, String text) {
         Instant moment = Conversion.time(literal);
         if (moment == null || type == ComparedType.TIMESTAMPTZ || !Moments.isFinite(moment)) {
             return unless(moment != null, "a time such as '2026-11-21 10:00'", literal);
@@ -240,14 +272,16 @@ public final class Misfits {
                     literal);
         }
         return Moments.hasOffset(text)
-                ? Optional.of("for which Postgres ignores the offset of " + written(literal)
-                        + "; if the column has times in UTC, write '" + LocalDateTime.ofInstant(moment, ZoneOffset.UTC)
-                        + "'")
+                ? differs(
+                        "offset",
+                        "for which Postgres ignores the offset of " + written(literal),
+                        "If the column has times in UTC, write '" + LocalDateTime.ofInstant(moment, ZoneOffset.UTC)
+                                + "'")
                 : Optional.empty();
     }
 
     /** A filter reads a time without a zone in UTC, and Postgres in the zone of the database. */
-    private Optional<String> ofZone() {
+    private Optional<Misfit> ofZone() {
         if (!type.isPointInTime()) {
             return Optional.empty();
         }
@@ -257,15 +291,21 @@ public final class Misfits {
                     .literal()
                     .filter(Value.Text.class::isInstance)
                     .flatMap(literal -> LocalTimes.inZone(String.valueOf(Conversion.text(literal)), locale.timeZone())
-                            .map(right ->
-                                    "and the filter would read " + written(literal) + because + "; write " + right));
+                            .flatMap(right -> misfit(
+                                    Risk.TIME_ZONE,
+                                    "local literal",
+                                    "and the filter would read " + written(literal) + because,
+                                    "Write " + right)));
         }
         boolean meetsZone = compared.other.expression().equals(new Expression.Metadata(MetadataMember.COMMIT_TIMESTAMP))
                 || Stream.concat(compared.own.members(), compared.other.members())
                         .anyMatch(member -> typeOf(member) == ComparedType.TIMESTAMPTZ);
         return meetsZone && !LocalTimes.isUtc(locale.timeZone())
-                ? Optional.of("and is compared with a time that has a zone, for which the filter would read it"
-                        + because + "; accept the risk if the column has times in UTC")
+                ? misfit(
+                        Risk.TIME_ZONE,
+                        "local column",
+                        "and is compared with a time that has a zone, for which the filter would read it" + because,
+                        "Give " + name() + " the type timestamptz, unless it has times in UTC")
                 : Optional.empty();
     }
 
@@ -292,14 +332,35 @@ public final class Misfits {
 
     private String asText() {
         return compared.own.ofElements()
-                ? "; to search its text in the event, write toJson(" + name() + ").contains(…)"
-                : "; to compare its text in the event, write string(" + name() + ")";
+                ? "To search the text in the event, write toJson(" + name() + ").contains(…)"
+                : "To compare the text in the event, write string(" + name() + ")";
     }
 
-    private static Optional<String> unless(boolean fits, String expected, Value literal) {
+    private Optional<Misfit> unless(boolean fits, String expected, Value literal) {
         return fits
                 ? Optional.empty()
-                : Optional.of("so expected " + expected + " to compare it with, but got " + written(literal));
+                : never(
+                        "so expected " + expected + " to compare it with, but got " + written(literal),
+                        "Compare " + name() + " with " + expected,
+                        written(literal));
+    }
+
+    /** Returns a comparison that Postgres would decide otherwise for some values. */
+    private static Optional<Misfit> differs(String kind, String text, String fix) {
+        return misfit(Risk.MISSED_EVENTS, kind, text, fix);
+    }
+
+    private static Optional<Misfit> misfit(Risk risk, String kind, String text, String fix) {
+        return Optional.of(
+                new Misfit(Hazard.of(risk, text, "").fixedBy(Hazard.Fix.of(fix)), kind, "", Optional.empty()));
+    }
+
+    /** Returns a comparison with something that is no value of the column. */
+    private static Optional<Misfit> never(String text, String fix, String literal) {
+        Hazard hazard = Hazard.of(Risk.MISSED_EVENTS, text, "")
+                .fixedBy(Hazard.Fix.of(fix))
+                .with(Hazard.Acceptable.NO);
+        return Optional.of(new Misfit(hazard, "literal", literal, Optional.empty()));
     }
 
     private static String written(Value literal) {

@@ -4,7 +4,9 @@ import dev.penstock.storage.model.Failure;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A refusal by a service, to be rendered as an error response. Carries no stack trace. */
 public final class Refused extends RuntimeException {
@@ -51,16 +53,46 @@ public final class Refused extends RuntimeException {
         this.hazards = List.copyOf(hazards);
     }
 
-    /** Refuses a request that runs these risks and does not accept them. */
+    /** Refuses a request that stores no acceptance. {@link Acceptance} refuses the others. */
     public static Refused of(List<Hazard> hazards) {
-        String risks = hazards.stream().map(one -> one.risk().word()).distinct().collect(Collectors.joining(","));
-        return of(hazards, "To go on all the same, add " + risks + " to 'accept' (--accept " + risks + ").");
+        return of(
+                hazards, "To go on all the same, " + accepting(hazards.stream().map(Hazard::risk)) + ".");
+    }
+
+    static String accepting(Stream<Risk> risks) {
+        return "add --accept " + Risk.words(risks) + " (in the API, 'accept')";
     }
 
     /** @param last the line after those of the hazards */
     public static Refused of(List<Hazard> hazards, String last) {
-        String detail = hazards.stream().map(one -> one.text() + "\n").collect(Collectors.joining()) + last;
+        return of(hazards, /* showsOptions= */ true, last);
+    }
+
+    /** The detail has what to do, then the reasons, and then the other ways out. */
+    static Refused of(List<Hazard> hazards, boolean showsOptions, String last) {
+        List<List<String>> ways =
+                hazards.stream().map(one -> one.ways(showsOptions)).toList();
+        List<String> first =
+                ways.stream().flatMap(ofOne -> ofOne.stream().limit(1)).toList();
+        String detail = Stream.of(
+                        first.stream(),
+                        hazards.stream().map(one -> "Reason: " + Hazard.ended(one.cause())),
+                        ways.stream()
+                                .flatMap(List::stream)
+                                .filter(way -> !first.contains(way))
+                                .map(way -> "Or: " + way),
+                        Stream.of(last))
+                .flatMap(Stream::distinct)
+                .collect(Collectors.joining("\n"));
         return new Refused(ErrorCode.RISK_NOT_ACCEPTED, Failure.of(detail), -1, -1, -1, Optional.empty(), hazards);
+    }
+
+    /** Returns the same refusal with other advice in its hazards. */
+    public Refused advising(UnaryOperator<Hazard> change) {
+        String detail = failure.whole();
+        return hazards.isEmpty()
+                ? this
+                : of(hazards.stream().map(change).toList(), detail.substring(detail.lastIndexOf('\n') + 1));
     }
 
     public List<Hazard> hazards() {

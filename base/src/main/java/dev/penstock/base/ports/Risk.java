@@ -1,8 +1,10 @@
 package dev.penstock.base.ports;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A way to get a wrong result that is refused, unless a request names it in {@code accept}. The words are stored, so they never change. */
+/** A kind of limitation, for which a request is refused unless it names it in {@code accept}. The words are stored, so they never change. */
 public enum Risk {
     /** The reader needs old values that its table does not send. */
     MISSING_OLD_VALUES,
@@ -10,9 +12,9 @@ public enum Risk {
     MISSING_LARGE_VALUES,
     /** A backfill that names no consumer sends the existing rows to several. */
     SHARED_BACKFILL,
-    /** It names a table or a column that is misspelt or not published. */
+    /** It names a table, a column or a label of an enum that is misspelt or not published. */
     UNKNOWN_NAMES,
-    /** Its filter or its mode leaves out events that it seems to select. */
+    /** Its filter leaves out events that it seems to select. */
     MISSED_EVENTS,
     /** Its key columns seem to give several tables one order. */
     UNORDERED_TABLES,
@@ -30,6 +32,11 @@ public enum Risk {
     KEY_SPELLING,
     /** An archive has tables that it can never show as they were. That is not refused, but raises an alert. */
     UNANSWERED_TABLES;
+
+    /** Returns the words as {@code --accept} takes them. */
+    public static String words(Stream<Risk> risks) {
+        return risks.map(Risk::word).distinct().sorted().collect(Collectors.joining(","));
+    }
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

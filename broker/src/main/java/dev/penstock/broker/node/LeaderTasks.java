@@ -25,10 +25,12 @@ import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +53,7 @@ public final class LeaderTasks implements AutoCloseable {
     private volatile List<LeaderTask> tasks = List.of();
     private volatile DiskShareInputs diskShares = DiskShareInputs.NONE;
     private volatile String cluster = "";
+    private final List<RepeatedProposal.Task> further = new CopyOnWriteArrayList<>();
     private long runningTerm = NO_TERM;
     /** The tasks' term. Scheduler thread only. */
     private @Nullable DeadLetterTask deadLetters;
@@ -66,6 +69,11 @@ public final class LeaderTasks implements AutoCloseable {
         this.state = state;
         this.sources = sources;
         this.turn = turn;
+    }
+
+    /** Adds a task that keeps no state of a term. Call it before the start. */
+    public void add(RepeatedProposal.Task task) {
+        further.add(task);
     }
 
     /** After its shutdown it drops resting tasks, and those that entries still wake. */
@@ -171,7 +179,7 @@ public final class LeaderTasks implements AutoCloseable {
         runningTerm = term;
         DeadLetterTask dead = new DeadLetterTask(submitter, state, scheduler, turn, term, System::nanoTime);
         deadLetters = dead;
-        tasks = List.of(
+        List<LeaderTask> own = List.of(
                 new RepeatedProposal(new HistoryTask(cluster, state), submitter, state, scheduler, term),
                 new RepeatedProposal(new NewSourceTask(state.formedAtLevel()), submitter, state, scheduler, term),
                 new RepeatedProposal(new ExcludedColumnsTask(sources), submitter, state, scheduler, term),
@@ -183,6 +191,10 @@ public final class LeaderTasks implements AutoCloseable {
                 new RepeatedProposal(new ReplayedLetterTask(turn, System::nanoTime), submitter, state, scheduler, term),
                 new RepeatedProposal(new OrderSwitchTask(turn), submitter, state, scheduler, term),
                 new RepeatedProposal(new MoveTaskRunner(), submitter, state, scheduler, term));
+        tasks = Stream.concat(
+                        own.stream(),
+                        further.stream().map(task -> new RepeatedProposal(task, submitter, state, scheduler, term)))
+                .toList();
     }
 
     private void stop() {

@@ -36,6 +36,7 @@ import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.features.members.MemberChanges;
 import dev.penstock.broker.features.members.UpgradeTask;
 import dev.penstock.broker.features.replay.ReplayService;
+import dev.penstock.broker.features.sources.AcceptedCausesTask;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.ClusterSources;
 import dev.penstock.broker.features.sources.IdentityKeeper;
@@ -181,6 +182,7 @@ final class NodeServices {
                 ports,
                 readers,
                 network.counters().responseMemory().turn());
+        tasks.add(new AcceptedCausesTask(backfills.filterCheck().admission()));
         sampler = new Sampler(ports, ports, groups, readers::status, Clock.systemUTC(), System::nanoTime);
         metrics.countWith(groups.activities()::counts, sampler::tables);
         metrics.countWith(groups.delivery().policyCounts());

@@ -3,11 +3,13 @@ package dev.penstock.expressions.settings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.base.text.Excerpt;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.Collection;
@@ -16,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The setting {@code accept}, which is the one way to run a {@link Risk} on purpose. Stateless. */
+/** The setting {@code accept}, which has the words of the {@link Risk}s whose causes a resource has accepted. Stateless. */
 public final class AcceptedRisks {
 
     private static final String WORDS = Stream.of(Risk.values()).map(Risk::word).collect(Collectors.joining(", "));
@@ -30,8 +32,9 @@ public final class AcceptedRisks {
                                     AcceptedRisks::read,
                                     AcceptedRisks::write)
                             .withLabel("RISK"),
-                    "Risks to run on purpose, which are otherwise refused: " + WORDS + ".")
-            .byDefault(Set.of(), "no risk")
+                    "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: "
+                            + WORDS + ".")
+            .byDefault(Set.of(), "none")
             .as(Setting.OptionForm.SPLIT)
             .safe();
 
@@ -41,13 +44,19 @@ public final class AcceptedRisks {
         return SETTING.in(config.settings()).orElseThrow();
     }
 
-    /** Returns the configuration with the accepted risks of another. */
+    /** Returns the configuration with the accepted risks and causes of another. */
     public static GroupConfig takenFrom(GroupConfig other, GroupConfig config) {
-        int tag = SETTING.tag();
-        TaggedFields change = other.settings().has(tag)
-                ? TaggedFields.NONE.with(tag, other.settings().get(tag))
-                : TaggedFields.NONE.removing(tag);
+        TaggedFields change = TaggedFields.NONE;
+        for (int tag : List.of(SETTING.tag(), AcceptedCauses.TAG)) {
+            change = change.with(tag, other.settings().get(tag));
+        }
         return config.withSettings(config.settings().changedBy(change));
+    }
+
+    /** A change that has the member accepts the causes that the group has afterwards, also if its words stay the same. */
+    public static Acceptance ofChange(GroupConfig before, GroupChange change) {
+        return Acceptance.ofChange(
+                of(before), of(change.applyTo(before)), change.settings().has(SETTING.tag()));
     }
 
     /** Throws {@link IllegalArgumentException} for a word that names no risk. */
@@ -69,11 +78,7 @@ public final class AcceptedRisks {
 
     /** Returns the value of {@code --accept} that adds risks to the accepted ones, because the option replaces them all. */
     public static String option(Set<Risk> accepted, Stream<Risk> more) {
-        return Stream.concat(accepted.stream(), more)
-                .map(Risk::word)
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(","));
+        return Risk.words(Stream.concat(accepted.stream(), more));
     }
 
     public static JsonNode write(Collection<Risk> risks) {

@@ -79,7 +79,7 @@ public final class Failures {
             return failure.exitCode();
         }
         if (e instanceof PenstockException refusal) {
-            print(err, text(refusal), remedyOf(refusal));
+            print(err, text(refusal, arguments.originalArgs()), remedyOf(refusal));
             return exitCodeOf(refusal);
         }
         if (e instanceof Secret.Unreadable unreadable) {
@@ -91,11 +91,13 @@ public final class Failures {
         return ExitCode.FAILURE;
     }
 
-    static String text(PenstockException refusal) {
+    static String text(PenstockException refusal, List<String> arguments) {
         String request = refusal.requestId().isEmpty() ? "" : " (request " + refusal.requestId() + ")";
         // The lines after the first show an expression with its fault: nothing is to stand behind them.
         String[] lines = refusal.detail().split("\n", 2);
-        return lines[0] + " [" + refusal.code() + "]" + request + (lines.length > 1 ? "\n" + lines[1] : "");
+        String first =
+                refusal.code().equals("RISK_NOT_ACCEPTED") ? new RepeatedCommand(arguments).in(lines[0]) : lines[0];
+        return first + " [" + refusal.code() + "]" + request + (lines.length > 1 ? "\n" + lines[1] : "");
     }
 
     /** @param message one problem per line */

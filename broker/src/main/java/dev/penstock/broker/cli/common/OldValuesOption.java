@@ -39,7 +39,7 @@ public final class OldValuesOption {
                 throw refusal;
             }
             List<Step> steps = steps(session, Map.of(source.get(), refusal.needsFullIdentity()), () -> refusal);
-            take(session, steps, Failures.text(refusal));
+            take(session, steps, Failures.text(refusal, session.arguments()));
             return request.get();
         }
     }
@@ -96,16 +96,18 @@ public final class OldValuesOption {
      */
     public void take(Session session, List<Step> steps, String refusal) {
         Optional<Terminal> person = session.cli().terminal().get();
+        // It comes first, because it has the other ways out, such as naming only the actions that need no old values.
         if (!given && person.isPresent()) {
-            // It has the other ways out, such as removing the rows that leave a filter.
             refusal.lines().forEach(line -> say(session.err(), line));
+        } else if (!given) {
+            Failures.print(session.err(), refusal, "");
         }
         show(session.err(), steps);
-        requireOwner(steps, refusal);
+        requireOwner(steps, given ? refusal : "");
         if (!given) {
             String answer = person.orElseThrow(() -> new CommandFailed(
                             ExitCode.USAGE,
-                            refusal,
+                            "",
                             "to run the statements above and go on, repeat this command with --old-values"))
                     .ask("Run this, and go on? [y/N] ");
             if (!answer.strip().matches("(?i)y(es)?")) {

@@ -110,6 +110,15 @@ public final class Session {
         return CliEnvironment.of(Objects.requireNonNull(command));
     }
 
+    /** Returns the arguments of the program. */
+    List<String> arguments() {
+        return Objects.requireNonNull(command)
+                .root()
+                .commandLine()
+                .getParseResult()
+                .originalArgs();
+    }
+
     public boolean isJson() {
         return shared.json || shared.form == Form.json;
     }

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 record FilePlan(ObjectNode response, List<OldValuesOption.Step> steps, String refusal) {
 
     /** Fails with all problems of the file. Those that need no cluster are reported even without one. */
-    static FilePlan of(Session session, ResourceFile file, boolean prune) {
+    static FilePlan of(Session session, ResourceFile file, boolean prune, List<String> accept) {
         ObjectNode plan;
         try {
             PenstockClient client = session.client();
             // This fails within seconds if there is no node or no leader, whereas a plan would wait for a minute.
             client.json("/v1/groups?limit=1");
-            plan = client.resources().plan(file.document(), prune);
+            plan = client.resources().accepting(accept).plan(file.document(), prune);
         } catch (PenstockException | CommandFailed noPlan) {
             file.requireValid();
             throw noPlan;
@@ -41,7 +41,8 @@ record FilePlan(ObjectNode response, List<OldValuesOption.Step> steps, String re
             if (tables.isEmpty()) {
                 throw refusal;
             }
-            ObjectNode afterwards = session.client().resources().planWithOldValues(file.document(), prune);
+            ObjectNode afterwards =
+                    session.client().resources().accepting(accept).planWithOldValues(file.document(), prune);
             file.requireValid(afterwards);
             return new FilePlan(
                     afterwards,

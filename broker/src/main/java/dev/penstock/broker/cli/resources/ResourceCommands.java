@@ -10,6 +10,8 @@ import dev.penstock.client.PenstockException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -56,6 +58,14 @@ public final class ResourceCommands {
 
         @Option(names = "--prune", description = "Delete the resources that the file does not have.")
         boolean prune;
+
+        @Option(
+                names = "--accept",
+                paramLabel = "RISK",
+                split = ",",
+                description =
+                        "Accept the new causes of a limitation that a changed resource has in its 'accept' already.")
+        List<String> accept = new ArrayList<>();
     }
 
     @Command(
@@ -69,7 +79,7 @@ public final class ResourceCommands {
         @Override
         public Integer call() {
             ResourceFile file = ResourceFile.read(path, session.cli().environment());
-            FilePlan plan = FilePlan.of(session, file, prune);
+            FilePlan plan = FilePlan.of(session, file, prune, accept);
             PrintWriter out = session.isJson() ? session.err() : session.out();
             OldValuesOption.show(out, plan.steps());
             OldValuesOption.requireOwner(plan.steps(), plan.refusal());
@@ -98,7 +108,7 @@ public final class ResourceCommands {
         @Override
         public void run() {
             ResourceFile file = ResourceFile.read(path, session.cli().environment());
-            FilePlan plan = FilePlan.of(session, file, prune);
+            FilePlan plan = FilePlan.of(session, file, prune, accept);
             try {
                 apply(file, plan);
             } catch (PenstockException refusal) {
@@ -117,7 +127,7 @@ public final class ResourceCommands {
 
         private FilePlan restOf(ResourceFile file, PenstockException refusal) {
             try {
-                FilePlan rest = FilePlan.of(session, file, prune);
+                FilePlan rest = FilePlan.of(session, file, prune, accept);
                 return new FilePlan(rest.response(), rest.steps(), refusal.detail());
             } catch (CommandFailed otherProblems) {
                 throw refusal;
@@ -136,7 +146,9 @@ public final class ResourceCommands {
             if (!plan.steps().isEmpty()) {
                 oldValues.take(session, plan.steps(), plan.refusal());
             }
-            output.print(session.client().resources().apply(file.document(), prune, allowReplace), "applied");
+            output.print(
+                    session.client().resources().accepting(accept).apply(file.document(), prune, allowReplace),
+                    "applied");
         }
     }
 

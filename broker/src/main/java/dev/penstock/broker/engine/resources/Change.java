@@ -1,11 +1,17 @@
 package dev.penstock.broker.engine.resources;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.Acceptance;
+import dev.penstock.base.ports.Risk;
+import dev.penstock.expressions.settings.AcceptedRisks;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One step of a plan.
@@ -39,6 +45,29 @@ public record Change(Action action, Resource resource, Optional<Resource> before
     /** Returns whether the member is written. */
     public boolean sets(String member) {
         return creates() || members.contains(member);
+    }
+
+    /** @param again the words with which the request accepts new causes although the resource has them already */
+    public Acceptance acceptance(Set<Risk> again) {
+        Set<Risk> present =
+                before.filter(any -> !creates()).map(Change::accepted).orElse(Set.of());
+        return Acceptance.ofFile(present, accepted(resource), again);
+    }
+
+    /** Returns the change that writes {@code accept} if it has one of these words, because only then it accepts new causes. */
+    public Change accepting(Set<Risk> again) {
+        String accept = AcceptedRisks.SETTING.name();
+        return action != Action.UPDATE || sets(accept) || Collections.disjoint(accepted(resource), again)
+                ? this
+                : new Change(
+                        action,
+                        resource,
+                        before,
+                        Stream.concat(members.stream(), Stream.of(accept)).toList());
+    }
+
+    private static Set<Risk> accepted(Resource of) {
+        return AcceptedRisks.named(of.texts(AcceptedRisks.SETTING.name()));
     }
 
     /** Returns the members that differ, with null for those that are removed. */

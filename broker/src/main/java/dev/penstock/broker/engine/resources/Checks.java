@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.resources;
 
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.Refused;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ public interface Checks {
 
     /** Records a refusal with its hazards. */
     void refuse(String member, Refused refusal);
+
+    /** Returns what the file and its request accept for this change. */
+    Acceptance acceptance(Change change);
 
     void warn(List<String> warnings);
 

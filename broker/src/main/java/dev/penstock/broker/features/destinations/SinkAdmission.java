@@ -1,9 +1,8 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.ErrorCode;
-import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Refused;
-import dev.penstock.base.ports.Risk;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkType;
@@ -17,15 +16,9 @@ final class SinkAdmission {
 
     private SinkAdmission() {}
 
-    /** @param before the sink's present settings, whose risks it keeps running */
-    static void checkSettings(SinkType type, SinkConfig wanted, Optional<SinkConfig> before) {
-        List<Risk> present = before.stream()
-                .flatMap(config -> unaccepted(type.hazards(config), config.group()).stream())
-                .map(Hazard::risk)
-                .toList();
-        refuse(unaccepted(type.hazards(wanted), wanted.group()).stream()
-                .filter(hazard -> !present.contains(hazard.risk()))
-                .toList());
+    /** @param before the sink's present settings, whose hazards it keeps */
+    static void checkSettings(SinkType type, SinkConfig wanted, Optional<SinkConfig> before, Acceptance acceptance) {
+        acceptance.require(type.hazards(wanted), before.map(type::hazards).orElse(List.of()));
     }
 
     static Refused stillInspecting() {
@@ -47,18 +40,6 @@ final class SinkAdmission {
         if (failure.code() == Failure.Code.DROPS_MESSAGES) {
             throw new Refused(ErrorCode.INVALID_REQUEST, failure);
         }
-        refuse(unaccepted(tested.hazards(), group));
-    }
-
-    private static List<Hazard> unaccepted(List<Hazard> hazards, GroupConfig group) {
-        return hazards.stream()
-                .filter(hazard -> !AcceptedRisks.of(group).contains(hazard.risk()))
-                .toList();
-    }
-
-    private static void refuse(List<Hazard> hazards) {
-        if (!hazards.isEmpty()) {
-            throw Refused.of(hazards);
-        }
+        Acceptance.ofCreation(AcceptedRisks.of(group)).require(tested.hazards(), List.of());
     }
 }

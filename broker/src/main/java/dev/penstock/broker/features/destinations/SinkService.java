@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations;
 
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.kinds.GroupDelivery;
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
@@ -17,6 +18,7 @@ import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.sinks.types.settings.MigrationField;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.spi.CopySettings;
@@ -135,14 +137,15 @@ public final class SinkService {
     }
 
     /** Refuses settings that do not fit together, cannot be stored or give a wrong result, without contacting the destination. */
-    public void check(Wanted sink) {
+    public void check(Wanted sink, Acceptance acceptance) {
         StoredForm.Write unused = creation(sink, sink.values);
         SinkAdmission.checkSettings(
                 sink.type,
                 config(sink, sink.values),
                 find(sink.name)
                         .filter(known -> known.type().equals(sink.type.name()))
-                        .map(this::config));
+                        .map(this::config),
+                acceptance);
     }
 
     /** Returns the risks that the settings of a stored sink run, whether it has accepted them or not. */
@@ -159,7 +162,7 @@ public final class SinkService {
      * @param request equals that of a repetition, which takes over an inspection that has outlasted the wait
      */
     public CompletableFuture<Void> admit(Wanted sink, Published published, Object request, Duration wait) {
-        check(sink);
+        check(sink, Acceptance.ofCreation(AcceptedRisks.of(sink.group)));
         SinkConfig config = config(sink, sink.values);
         if (!sink.type.needsInspection(config)) {
             return CompletableFuture.completedFuture(null);
@@ -289,7 +292,11 @@ public final class SinkService {
         checkTables(sink, after.filter());
         if (opened.unreadable().isEmpty()) {
             Destination unused = destinations.of(sink, after, opened);
-            SinkAdmission.checkSettings(opened.type(), config(sink, after, opened.values()), Optional.of(config(sink)));
+            SinkAdmission.checkSettings(
+                    opened.type(),
+                    config(sink, after, opened.values()),
+                    Optional.of(config(sink)),
+                    AcceptedRisks.ofChange(sink.group().config(), group));
         }
         return opened.values();
     }

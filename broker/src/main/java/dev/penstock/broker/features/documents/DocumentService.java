@@ -1,9 +1,12 @@
 package dev.penstock.broker.features.documents;
 
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.status.DocumentStatus;
@@ -47,6 +50,10 @@ public final class DocumentService implements AutoCloseable {
         static Wanted of(DocumentStatus status) {
             DocumentDefinition stored = status.stored().definition();
             return new Wanted(stored.name(), status.stream(), DocumentRequest.of(stored));
+        }
+
+        Set<Risk> accepted() {
+            return TimerSettings.accepted(request.values());
         }
 
         public Wanted changedBy(SettingValues change) {
@@ -141,11 +148,11 @@ public final class DocumentService implements AutoCloseable {
     }
 
     /** Fails if the database does not allow the definition, and else completes with its warnings. */
-    public CompletableFuture<List<String>> check(Wanted wanted) {
+    public CompletableFuture<List<String>> check(Wanted wanted, Acceptance acceptance) {
         return threads.run(() -> {
             requireFreeName(wanted.name());
             wanted.request().requireLevels(state);
-            Trial trial = passed(wanted);
+            Trial trial = passed(wanted, acceptance);
             Optional<DocumentTree> former =
                     find(wanted.name()).map(one -> today(one).root());
             Optional<String> overdue = trial.fateOfOverdueRows().filter(sentence -> former.isEmpty());
@@ -167,16 +174,22 @@ public final class DocumentService implements AutoCloseable {
                                         : "the documents '" + wanted.name()
                                                 + "' have another definition; `penstock documents update` changes it");
                     }
-                    return put(wanted, before, false);
+                    return put(wanted, before, false, /* namesAccept= */ true);
                 })
                 .thenCompose(stored -> started(stored, START_MILLIS));
     }
 
     /** @param rebuild true to resolve the joins and to build all documents again, even if the request stays the same */
     public CompletableFuture<Stored> update(String name, UnaryOperator<Wanted> change, boolean rebuild) {
+        return update(name, change, rebuild, /* namesAccept= */ false);
+    }
+
+    /** @param namesAccept whether the request has the member {@code accept}, without which it accepts no new cause */
+    public CompletableFuture<Stored> update(
+            String name, UnaryOperator<Wanted> change, boolean rebuild, boolean namesAccept) {
         return threads.run(() -> {
                     DocumentStatus before = named(name);
-                    return put(change.apply(Wanted.of(before)), Optional.of(before), rebuild);
+                    return put(change.apply(Wanted.of(before)), Optional.of(before), rebuild, namesAccept);
                 })
                 .thenCompose(stored -> started(stored, START_MILLIS));
     }
@@ -243,7 +256,7 @@ public final class DocumentService implements AutoCloseable {
         });
     }
 
-    private Stored put(Wanted wanted, Optional<DocumentStatus> before, boolean rebuild) {
+    private Stored put(Wanted wanted, Optional<DocumentStatus> before, boolean rebuild, boolean namesAccept) {
         wanted.request().requireLevels(state);
         Optional<Wanted> present = before.map(Wanted::of);
         // The catalog cannot resolve a request with former names.
@@ -253,7 +266,9 @@ public final class DocumentService implements AutoCloseable {
         boolean keepsTree = (!rebuild || hasFormerNames)
                 && present.filter(was -> was.request().hasTreeOf(wanted.request()))
                         .isPresent();
-        Optional<Trial> trial = keepsTree ? Optional.empty() : Optional.of(passed(wanted));
+        Acceptance acceptance =
+                Acceptance.ofChange(present.map(Wanted::accepted).orElse(Set.of()), wanted.accepted(), namesAccept);
+        Optional<Trial> trial = keepsTree ? Optional.empty() : Optional.of(passed(wanted, acceptance));
         Optional<DocumentTree> former = before.map(one -> today(one).root());
         DocumentTree tree = trial.map(passed -> passed.treeAfter(former))
                 .orElseGet(() -> before.orElseThrow().stored().definition().root());
@@ -306,7 +321,7 @@ public final class DocumentService implements AutoCloseable {
         }
     }
 
-    private Trial passed(Wanted wanted) {
+    private Trial passed(Wanted wanted, Acceptance acceptance) {
         Trial trial = Trial.of(source(wanted.stream()), wanted.name(), wanted.request(), List.of());
         if (trial.fails()) {
             throw new Refused(
@@ -317,10 +332,17 @@ public final class DocumentService implements AutoCloseable {
         }
         Optional<DocumentTree> before =
                 find(wanted.name()).map(one -> today(one).root());
-        ZoneCheck.requireKnownZone(wanted.request(), trial, before);
+        acceptance.require(
+                hazards(trial, trial.tree()),
+                before.map(tree -> hazards(trial, tree)).orElse(List.of()));
         ZoneCheck.requireOffsets(trial, before);
-        SpellingCheck.requireAccepted(wanted.request(), trial, before);
         return trial;
+    }
+
+    /** A stored tree has the same hazards as the tried one as far as it has the same table and column. */
+    private static List<Hazard> hazards(Trial trial, DocumentTree tree) {
+        return Stream.concat(ZoneCheck.hazard(trial, tree).stream(), SpellingCheck.hazard(trial, tree).stream())
+                .toList();
     }
 
     /** Returns the request of these documents with the names that its tables and columns have today. */

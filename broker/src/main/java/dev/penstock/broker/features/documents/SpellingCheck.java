@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.documents;
 
 import dev.penstock.base.ports.Hazard;
-import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.features.documents.DocumentFinding.Check;
 import dev.penstock.broker.features.documents.DocumentFinding.Status;
@@ -57,19 +56,15 @@ record SpellingCheck(Function<TableName, Optional<RelatedTable>> catalog) {
                 .anyMatch(column -> column.name().equals(name) && test.test(column));
     }
 
-    /** @param before the stored timer, which keeps running as it does */
-    static void requireAccepted(DocumentRequest wanted, Trial trial, Optional<DocumentTree> before) {
-        Optional<DocumentFinding> doubt = trial.findings().stream()
+    /** Returns the hazard of a timer on this tree's table, if the trial has found it. */
+    static Optional<Hazard> hazard(Trial trial, DocumentTree tree) {
+        return trial.findings().stream()
                 .filter(finding -> finding.check() == Check.KEY_SPELLING)
-                .findFirst();
-        if (doubt.isPresent()
-                && !TimerSettings.accepts(wanted.values(), Risk.KEY_SPELLING)
-                && before.filter(was -> was.table().equals(trial.tree().table()))
-                        .isEmpty()) {
-            throw Refused.of(List.of(Hazard.of(
-                    Risk.KEY_SPELLING,
-                    doubt.get().sentence(),
-                    "Accept the risk if no update changes the spelling of a key")));
-        }
+                .findFirst()
+                .map(finding -> Hazard.of(
+                                Risk.KEY_SPELLING,
+                                finding.sentence(),
+                                "Give the table a primary key that has one spelling, unless no update changes the spelling of a key")
+                        .about("key", tree.table().text(), ""));
     }
 }

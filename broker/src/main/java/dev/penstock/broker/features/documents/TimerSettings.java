@@ -24,7 +24,7 @@ import java.util.Set;
 
 /** The settings of a timer. A new one is a {@link Setting#tagged} constant in {@link #ALL}: docs/internals/extending.md has the recipe. Stateless. */
 public final class TimerSettings {
-    private static final String DEFAULT_ZONE = "UTC";
+    static final String DEFAULT_ZONE = "UTC";
     public static final String NEW_LIMIT = OverdueRows.ALARMING_DAYS + "d";
 
     static final Setting<String> TABLE = DocumentSettings.table("table", "Table whose rows fire, as schema.table.");
@@ -81,7 +81,7 @@ public final class TimerSettings {
                     Feature.ACCEPTED_RISKS,
                     AcceptedRisks.SETTING.name(),
                     AcceptedRisks.SETTING.type(),
-                    "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling.")
+                    "Limitations to accept, for which it is otherwise refused. A timer has time_zone and key_spelling.")
             .byDefault(Set.of(), "none")
             .as(Setting.OptionForm.SPLIT)
             .safe();
@@ -145,13 +145,9 @@ public final class TimerSettings {
         return given.get(MAX_OVERDUE).isPresent() ? given : given.with(MAX_OVERDUE, hasNoLimit ? "" : NEW_LIMIT);
     }
 
-    /** Returns whether nobody has said which zone the column has. */
-    static boolean assumesZone(SettingValues values) {
-        return values.getOrDefault(TIME_ZONE).equals(DEFAULT_ZONE) && !accepts(values, Risk.TIME_ZONE);
-    }
-
-    static boolean accepts(SettingValues values, Risk risk) {
-        return values.getOrDefault(ACCEPT).contains(risk);
+    /** Returns the words of {@code accept}, and none if the values lack it. */
+    public static Set<Risk> accepted(SettingValues values) {
+        return values.getOrDefault(ACCEPT);
     }
 
     private static String limitText(long millis) {

@@ -85,29 +85,18 @@ final class ZoneCheck {
         return tree.all().flatMap(table -> table.where().stream()).toList();
     }
 
-    /**
-     * Refuses a timer that would read a column in UTC only because that is the default, although the database has another zone.
-     *
-     * @param before the stored timer, which keeps running as it does
-     */
-    static void requireKnownZone(DocumentRequest wanted, Trial trial, Optional<DocumentTree> before) {
-        Optional<DocumentFinding> doubt = trial.findings().stream()
-                .filter(finding -> finding.check() == DocumentFinding.Check.TIME_ZONE)
-                .findFirst();
-        if (doubt.isPresent()
-                && TimerSettings.assumesZone(wanted.values())
-                && before.filter(was -> reading(was).equals(reading(trial.tree())))
-                        .isEmpty()) {
-            throw Refused.of(List.of(Hazard.of(
-                    Risk.TIME_ZONE,
-                    doubt.get().sentence(),
-                    "Accept the risk if the column has days or times in UTC, as Prisma and Rails write them")));
-        }
-    }
-
-    private static List<Object> reading(DocumentTree tree) {
-        Timer timer = tree.timer().orElseThrow();
-        return List.of(tree.table(), timer.column(), timer.settings().timeZone());
+    /** Returns the hazard of a timer that reads its column in UTC only because that is the default, if the trial has found another zone. */
+    static Optional<Hazard> hazard(Trial trial, DocumentTree tree) {
+        return tree.timer()
+                .filter(timer -> timer.settings().timeZone().equals(TimerSettings.DEFAULT_ZONE))
+                .flatMap(timer -> trial.findings().stream()
+                        .filter(finding -> finding.check() == DocumentFinding.Check.TIME_ZONE)
+                        .findFirst()
+                        .map(finding -> Hazard.of(
+                                        Risk.TIME_ZONE,
+                                        finding.sentence(),
+                                        "Give the timer the zone of the column with --time-zone, unless the column has days or times in UTC, as Prisma and Rails write them")
+                                .about("due", tree.table().text(), timer.column())));
     }
 
     private static List<Integer> offsets(String zone, Instant from) {

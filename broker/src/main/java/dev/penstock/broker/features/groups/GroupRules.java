@@ -11,6 +11,7 @@ import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import java.util.List;
@@ -78,19 +79,24 @@ public final class GroupRules {
         String cure = hazards.stream()
                 .flatMap(one -> one.needsFullIdentity().stream())
                 .findFirst()
-                .map(table -> ", and `penstock sources replica-identity --table " + Words.tableArgument(table) + " "
-                        + group.stream() + "` helps")
+                .map(table -> "Run `penstock sources replica-identity --table " + Words.tableArgument(table) + " "
+                        + group.stream() + "`. ")
                 .orElse("");
+        List<Risk> acceptable = hazards.stream()
+                .filter(one -> one.acceptable() == Hazard.Acceptable.YES)
+                .map(Hazard::risk)
+                .toList();
+        String offer = acceptable.isEmpty()
+                ? ""
+                : " To accept the limitation instead, run `penstock groups update " + group.name() + " --accept "
+                        + AcceptedRisks.option(group.unsent().accepted(), acceptable.stream()) + "`.";
         return new Finding(
                 AlertCode.RISK_NOT_ACCEPTED,
                 group.subject(),
                 "The " + Words.called(group) + " can get wrong results, for which a new one would be refused: " + risks
                         + ".",
-                "The command `penstock groups show " + group.name() + "` has the causes" + cure
-                        + ". If this is intended, run `penstock groups update " + group.name() + " --accept "
-                        + AcceptedRisks.option(
-                                group.unsent().accepted(), hazards.stream().map(Hazard::risk))
-                        + "`.");
+                cure + "The command `penstock groups show " + group.name() + "` has the causes and their fixes."
+                        + offer);
     }
 
     private static Finding withheld(Group group) {

@@ -250,7 +250,7 @@ public final class GroupWriter {
         GroupConfig after = given.applyTo(group.config());
         KindSettings.checkChange(kindOf(group), group.name(), group.config(), after);
         requireReadable(after);
-        GroupChange change = admitted(group, given, after);
+        GroupChange change = admitted(group, given);
         TaggedFields settings =
                 resumes(change) ? change.settings().followedBy(SinkFields.resuming(group.config())) : change.settings();
         // A setting that keeps its value needs no feature level.
@@ -265,14 +265,10 @@ public final class GroupWriter {
                 .simplest();
     }
 
-    private GroupChange admitted(GroupState group, GroupChange change, GroupConfig after) {
+    private GroupChange admitted(GroupState group, GroupChange change) {
         try (MachineView view = state.openView()) {
             String stream = view.stream(group.streamId()).orElseThrow().name();
-            return admission
-                    .map(one -> one.ofChange(stream, group.config(), after))
-                    .filter(filter -> !filter.equals(after.filter()))
-                    .map(change::withFilter)
-                    .orElse(change);
+            return admission.map(one -> one.ofChange(stream, group, change)).orElse(change);
         }
     }
 

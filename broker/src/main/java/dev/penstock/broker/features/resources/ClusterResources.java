@@ -2,6 +2,7 @@ package dev.penstock.broker.features.resources;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Resource;
@@ -66,11 +67,14 @@ public record ClusterResources(
 
     /** @param ownKey the id of the request's key, which must not be pruned */
     public Plan plan(ObjectNode document, boolean prune, String ownKey) {
-        return plan(document, prune, ownKey, false);
+        return plan(document, prune, ownKey, false, Set.of());
     }
 
-    /** @param assumesOldValues true to plan as if the tables had the old values that consumers need, as far as that is safe */
-    public Plan plan(ObjectNode document, boolean prune, String ownKey, boolean assumesOldValues) {
+    /**
+     * @param assumesOldValues true to plan as if the tables had the old values that consumers need, as far as that is safe
+     * @param accept the words that accept new causes of the resources that have them already
+     */
+    public Plan plan(ObjectNode document, boolean prune, String ownKey, boolean assumesOldValues, Set<Risk> accept) {
         Set<String> sources = sourcesOf(document);
         ResourceReader reader = new ResourceReader(definitions, defaultStream.with(sources));
         List<Resource> wanted = reader.read(document);
@@ -86,7 +90,7 @@ public record ClusterResources(
         List<Resource> compared = List.copyOf(present.values());
         Plan plan = Planner.plan(wanted, compared, prune);
         Plan checked = new PlanChecks(
-                        this::store, isConfiguredSource, hasMasterKey, reader.problems(), assumesOldValues)
+                        this::store, isConfiguredSource, hasMasterKey, reader.problems(), assumesOldValues, accept)
                 .check(plan, compared, ownKey);
         return new FileChoices(wanted).addTo(checked, leftovers.all());
     }

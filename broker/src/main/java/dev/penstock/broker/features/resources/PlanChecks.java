@@ -1,6 +1,8 @@
 package dev.penstock.broker.features.resources;
 
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.text.DidYouMean;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
@@ -31,6 +33,7 @@ final class PlanChecks {
     private final Set<String> prepared = new HashSet<>();
     private final Map<String, Set<String>> identityStatements = new HashMap<>();
     private final boolean assumesOldValues;
+    private final Set<Risk> acceptedAgain;
 
     /** The resources that exist before the deletions, by their identity. */
     private final Map<String, Resource> resources = new HashMap<>();
@@ -38,13 +41,16 @@ final class PlanChecks {
     /**
      * @param known the problems that were found in the document
      * @param assumesOldValues true if the caller gives consumers the old values that they need before it applies the plan
+     * @param acceptedAgain the words with which the request accepts new causes of resources that have them already
      */
     PlanChecks(
             Function<Kind, ResourceStore> stores,
             Predicate<String> isConfiguredSource,
             boolean hasMasterKey,
             List<Problem> known,
-            boolean assumesOldValues) {
+            boolean assumesOldValues,
+            Set<Risk> acceptedAgain) {
+        this.acceptedAgain = acceptedAgain;
         this.assumesOldValues = assumesOldValues;
         this.stores = stores;
         this.isConfiguredSource = isConfiguredSource;
@@ -141,6 +147,11 @@ final class PlanChecks {
         public void refuse(String member, Refused refusal) {
             Problem problem = resource.problem(member, String.valueOf(refusal.getMessage()));
             problems.add(new Problem(problem.key(), problem.message(), refusal.hazards(), resource.text("stream")));
+        }
+
+        @Override
+        public Acceptance acceptance(Change change) {
+            return change.acceptance(acceptedAgain);
         }
 
         @Override

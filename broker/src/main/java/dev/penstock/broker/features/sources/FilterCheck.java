@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Hazard;
@@ -15,12 +16,15 @@ import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.sources.warnings.SpellingWarnings;
 import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.features.sources.warnings.Warning;
+import dev.penstock.expressions.Misfits;
 import dev.penstock.expressions.ValueExpression;
+import dev.penstock.expressions.settings.AcceptedCauses;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -35,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -56,6 +61,7 @@ public final class FilterCheck {
 
     private final Looks<Void> looks = new Looks<>();
     private final SourceView sources;
+    private final FeatureSupport cluster;
     private final CompiledFilters filters;
     private final Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions;
     private final PublicationCache<List<Warning>> ofGroups;
@@ -69,6 +75,7 @@ public final class FilterCheck {
             Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions) {
         this.sinkExpressions = sinkExpressions;
         this.sources = sources;
+        this.cluster = state;
         this.filters = filters;
         this.ofGroups = new PublicationCache<>(sources);
         this.needs = new PublicationCache<>(sources);
@@ -122,7 +129,7 @@ public final class FilterCheck {
     }
 
     public ReaderAdmission admission() {
-        return new ReaderAdmission(this, sinkExpressions);
+        return new ReaderAdmission(this, cluster, sinkExpressions);
     }
 
     public List<Warning> warnings(GroupState group, String source) {
@@ -146,14 +153,31 @@ public final class FilterCheck {
                 .and(new GroupNeeds(List.of(), List.of(), unaccepted(group, source)));
     }
 
-    /** Names have an alert of their own, which also covers the tables that a group waits for. */
+    /** The names of tables and columns have an alert of their own, which also covers the tables that a group waits for. */
     private List<Hazard> unaccepted(GroupState group, String source) {
-        List<Warning> warnings = ofNames(group, source);
-        return warnings.isEmpty()
-                ? List.of()
-                : Warning.refused(warnings, AcceptedRisks.of(group.config()), List.of()).stream()
-                        .filter(hazard -> hazard.risk() != Risk.UNKNOWN_NAMES)
-                        .toList();
+        List<Hazard> hazards = hazards(group, source);
+        if (hazards.isEmpty()) {
+            return List.of();
+        }
+        AcceptedCauses accepted = AcceptedCauses.of(group.config());
+        return hazards.stream()
+                .filter(hazard -> hazard.risk() != Risk.UNKNOWN_NAMES
+                        || hazard.ids().stream().anyMatch(id -> id.kind().equals(Misfits.NO_LABEL)))
+                .filter(hazard -> !accepted.covers(hazard, table -> namesOf(table, source)))
+                .toList();
+    }
+
+    /** Returns the hazards of a stored group, whether it has accepted them or not. */
+    List<Hazard> hazards(GroupState group, String source) {
+        return Warning.hazards(ofNames(group, source));
+    }
+
+    /** Returns all names that the table which has this name today has had. */
+    Stream<String> namesOf(String table, String source) {
+        return migrations.names(source).lineage().tables().stream()
+                .filter(one -> !one.isDropped() && one.name().text().equals(table))
+                .flatMap(one -> one.namesFrom(0).stream())
+                .map(TableName::text);
     }
 
     /** Returns the refusal of leaving these columns out of the publication, for each consumer that reads one. */
@@ -168,19 +192,14 @@ public final class FilterCheck {
                                         .getOrDefault(one.text(), List.of())
                                         .contains(column)))
                 .flatMap(column -> migrations.readersOf(source, family, column).stream()
-                        .filter(group -> consumers.test(group.name())
-                                && !AcceptedRisks.of(group.config()).contains(Risk.UNKNOWN_NAMES))
-                        .map(group -> new Hazard(
-                                Risk.UNKNOWN_NAMES,
-                                "the consumer " + group.name() + " reads " + table.text() + "." + column
-                                        + ", and would stop working without it",
-                                "",
-                                "Change it first, or let it accept the risk with `penstock groups update "
-                                        + group.name() + " --accept "
-                                        + AcceptedRisks.option(
-                                                AcceptedRisks.of(group.config()), Stream.of(Risk.UNKNOWN_NAMES))
-                                        + "`",
-                                List.of())))
+                        .filter(group -> consumers.test(group.name()))
+                        .map(group -> Hazard.of(
+                                        Risk.UNKNOWN_NAMES,
+                                        "the consumer " + group.name() + " reads " + table.text() + "." + column
+                                                + ", and would stop working without it",
+                                        "Change the consumer " + group.name() + " first, so that it does not read "
+                                                + column)
+                                .with(Hazard.Acceptable.NO)))
                 .limit(FilterWarnings.MAX_WARNINGS)
                 .toList();
     }
@@ -196,7 +215,10 @@ public final class FilterCheck {
                 .toList();
     }
 
-    /** Returns the refusal of taking the old values from these tables, for each consumer that needs them and does not accept the risk. */
+    /**
+     * Returns the refusal of taking the old values from these tables, for each consumer that needs them and does not accept the risk.
+     * One that does gets its alert afterwards, because it cannot accept the cause before that is there.
+     */
     public List<Hazard> ofLostOldValues(String source, List<String> tables) {
         Published now = sources.lastSeen(source);
         Map<String, List<String>> oldValues = new HashMap<>(now.oldValues());
@@ -210,22 +232,31 @@ public final class FilterCheck {
         Published after = new Published(
                 now.known(), now.columns(), oldValues, now.children(), now.facts(), now.documents(), now.wholeRows());
         return migrations.consumersOf(source).stream()
-                .flatMap(group -> Warning.refused(
-                                warnings(group, source, after),
-                                AcceptedRisks.of(group.config()),
-                                warnings(group, source, now))
+                .flatMap(group -> Acceptance.ofCreation(AcceptedRisks.of(group.config()))
+                        .refused(
+                                Warning.hazards(warnings(group, source, after)),
+                                Warning.hazards(warnings(group, source, now)))
                         .stream()
-                        .map(hazard -> Hazard.of(
-                                hazard.risk(),
-                                "the consumer " + group.name() + " needs the old values; without them, "
-                                        + hazard.cause(),
-                                "Change it first, or let it accept the risk with `penstock groups update "
-                                        + group.name() + " --accept "
-                                        + AcceptedRisks.option(
-                                                AcceptedRisks.of(group.config()), Stream.of(hazard.risk()))
-                                        + "`")))
+                        .map(hazard -> ofLoss(group, hazard)))
                 .limit(FilterWarnings.MAX_WARNINGS)
                 .toList();
+    }
+
+    private static Hazard ofLoss(GroupState group, Hazard hazard) {
+        String update = "`penstock groups update " + group.name() + " ";
+        Hazard.Fix fix = hazard.fix();
+        String accept = AcceptedRisks.option(AcceptedRisks.of(group.config()), Stream.of(hazard.risk()));
+        return Hazard.of(
+                        hazard.risk(),
+                        "the consumer " + group.name() + " needs the old values; without them, " + hazard.cause(),
+                        hazard.acceptable() == Hazard.Acceptable.YES
+                                ? "Accept this limitation with " + update + "--accept " + accept + "`"
+                                : "")
+                .fixedBy(Hazard.Fix.of(
+                        fix.options().isEmpty()
+                                ? "Change the consumer " + group.name() + " first"
+                                : fix.sentence() + " with " + update + fix.options() + "`"))
+                .with(hazard.acceptable());
     }
 
     private List<Warning> warnings(GroupState group, String source, Published published) {
@@ -341,9 +372,15 @@ public final class FilterCheck {
         }
         names.warnings().forEach(text -> all.add(new Warning(text)));
         expressions.forEach((setting, expression) -> names.unknownColumn(expression)
-                .ifPresent(unknown ->
-                        all.add(Warning.of(Risk.UNKNOWN_NAMES, "in " + setting + ", " + unknown.getMessage()))));
-        return List.copyOf(all);
+                .ifPresent(unknown -> all.add(Warning.of(Warning.unknownName(
+                        "",
+                        setting + " " + new TreeSet<>(expression.columns()),
+                        "in " + setting + ", " + unknown.getMessage(),
+                        "",
+                        "Use only columns in " + setting + " that the messages have")))));
+        return all.stream()
+                .map(warning -> warning.map(hazard -> hazard.in(source)))
+                .toList();
     }
 
     /** Returns whether the table is known to exist, and its changes are published under no name. */

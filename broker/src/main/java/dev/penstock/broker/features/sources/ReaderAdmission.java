@@ -2,19 +2,26 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.expressions.ValueExpression;
+import dev.penstock.expressions.settings.AcceptedCauses;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TaggedFields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,16 +29,21 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Decides with which actions a consumer is stored, and refuses one that runs a risk which it has not accepted. What exists is refused
- * only for the risks that a change brings. It uses the publication as it was last read. Thread-safe.
+ * Decides with which actions a consumer is stored, and gives {@link Acceptance} its hazards. It records the causes that
+ * are accepted. It uses the publication as it was last read. Thread-safe.
  */
 public final class ReaderAdmission {
 
     private final FilterCheck check;
+    private final FeatureSupport cluster;
     private final Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions;
 
-    ReaderAdmission(FilterCheck check, Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions) {
+    ReaderAdmission(
+            FilterCheck check,
+            FeatureSupport cluster,
+            Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions) {
         this.check = check;
+        this.cluster = cluster;
         this.sinkExpressions = sinkExpressions;
     }
 
@@ -46,35 +58,54 @@ public final class ReaderAdmission {
 
     /** Returns the configuration to store, or throws {@link Refused}. A repeated request finds its group, whatever risks it accepts. */
     public GroupConfig ofCreation(String source, Optional<GroupConfig> known, GroupConfig wanted) {
-        return known.map(stored -> withActions(AcceptedRisks.takenFrom(stored, wanted), known))
-                .orElseGet(() -> admitted(source, known, wanted));
-    }
-
-    /** Returns the filter to store, or throws {@link Refused}. */
-    public EventFilter ofChange(String source, GroupConfig before, GroupConfig after) {
-        return (reading(before).equals(reading(after)) ? after : admitted(source, Optional.of(before), after)).filter();
-    }
-
-    private GroupConfig admitted(String source, Optional<GroupConfig> before, GroupConfig wanted) {
-        GroupConfig config = withActions(wanted, before);
-        List<Hazard> refused = refused(source, before, config);
-        if (!refused.isEmpty()) {
-            throw Refused.of(refused);
+        if (known.isPresent()) {
+            return withActions(AcceptedRisks.takenFrom(known.get(), wanted), known);
         }
-        return config;
+        GroupConfig config = withActions(wanted, known);
+        Acceptance acceptance = Acceptance.ofCreation(AcceptedRisks.of(config));
+        List<Hazard> found = hazards(source, config);
+        acceptance.require(found, List.of());
+        return config.withSettings(config.settings().changedBy(causes(source, config, acceptance, found)));
+    }
+
+    /** Returns the change to store, or throws {@link Refused}. */
+    public GroupChange ofChange(String source, GroupState group, GroupChange change) {
+        GroupConfig before = group.config();
+        GroupConfig after = change.applyTo(before);
+        Acceptance acceptance = AcceptedRisks.ofChange(before, change);
+        if (acceptance.named().isEmpty() && reading(before).equals(reading(after))) {
+            return change;
+        }
+        GroupConfig config = reading(before).equals(reading(after)) ? after : withActions(after, Optional.of(before));
+        List<Hazard> found = new ArrayList<>(hazards(source, config));
+        acceptance.require(found, hazards(source, before));
+        if (config.filter().equals(before.filter())) {
+            // The alert has these, which differ for a group that does not follow its tables.
+            found.addAll(check.hazards(group, source));
+        }
+        GroupChange admitted = config.filter().equals(after.filter()) ? change : change.withFilter(config.filter());
+        return admitted.withSettings(admitted.settings().followedBy(causes(source, before, acceptance, found)));
+    }
+
+    /** Returns the change that records the present causes of a group which has only words. It is empty while they are not known. */
+    TaggedFields presentCauses(String source, GroupState group) {
+        Acceptance acceptance = Acceptance.ofCreation(AcceptedRisks.of(group.config()));
+        return causes(source, group.config(), acceptance, check.hazards(group, source))
+                .differingFrom(group.config().settings());
+    }
+
+    private TaggedFields causes(String source, GroupConfig stored, Acceptance acceptance, List<Hazard> found) {
+        return cluster.supports(Feature.SOURCE_DEFINITIONS)
+                        && ConsumerKind.ofConfig(stored).can(Ability.FILTER)
+                ? AcceptedCauses.of(stored)
+                        .after(acceptance, found, check.knowsTables(source), table -> check.namesOf(table, source))
+                        .stored()
+                : TaggedFields.NONE;
     }
 
     /** @param config with its {@linkplain #withActions actions} */
-    public List<Hazard> refused(String source, Optional<GroupConfig> before, GroupConfig config) {
-        Set<Risk> accepted = AcceptedRisks.of(config);
-        // A risk that is no longer accepted counts as new.
-        List<Warning> earlier = before.stream()
-                .flatMap(stored -> warnings(source, stored).stream()
-                        .filter(one -> one.hazard()
-                                .filter(hazard -> AcceptedRisks.of(stored).contains(hazard.risk()))
-                                .isEmpty()))
-                .toList();
-        return Warning.refused(warnings(source, config), accepted, earlier);
+    public List<Hazard> hazards(String source, GroupConfig config) {
+        return Warning.hazards(warnings(source, config));
     }
 
     public List<Warning> warnings(String source, GroupConfig config) {

@@ -136,7 +136,7 @@ class ReplayIT {
 
     @Test
     void shouldGiveAGroupAnEndAndTakeItAway() throws SQLException {
-        run("groups create work --mode rows --action insert,update,read");
+        run("groups create work --mode rows");
         insert(3);
         String to = now();
         cluster.postgres().execute("update notes set id = id where id = 2");
@@ -185,7 +185,7 @@ class ReplayIT {
                         .body())
                 .contains("may lack changes from before this end", "is paused");
         assertThat(cluster.send(follower, "GET", "/v1/streams/main/clock", "").body())
-                .contains("needs the clock of Postgres", "is paused");
+                .contains("\"time\"", "by the clock of the node", "is paused");
 
         cluster.client().sources().resume("main");
         cluster.leader();

@@ -157,7 +157,7 @@ class ConditionsAgainstSqlIT {
                     .allSatisfy(filter ->
                             assertThat(rows.refusal(filter)).as(filter).isEmpty());
             assertThat(rows.refusal("record.timestamptz >= '2020-07-01'").orElse(""))
-                    .matches(zone.equals("UTC") ? "" : "time_zone .*; write '2020-07-01T00:00\\+02:00'");
+                    .matches(zone.equals("UTC") ? "" : "time_zone .*\\. Write '2020-07-01T00:00\\+02:00'");
         }
     }
 

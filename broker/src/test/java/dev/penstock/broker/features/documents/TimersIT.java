@@ -250,6 +250,7 @@ class TimersIT {
                         .err())
                 .containsIgnoringWhitespaces("the database's time zone is Europe/Berlin");
         cluster.postgres().execute("alter table visits add day date, add seen timestamptz");
+        assertThat(run("timers update visit --due day").err()).contains("--accept time_zone");
         assertThat(run("timers add daily --table visits --due day").err())
                 .containsIgnoringWhitespaces("day is a date that the timer reads in UTC", "--accept time_zone");
         String recent =

@@ -230,7 +230,7 @@ final class TypedRows {
                 .build();
         return FilterWarnings.of(config, GroupFilter.compile(config), Transform.NONE, Map.of(), published).stream()
                 .flatMap(warning -> warning.hazard().stream())
-                .map(hazard -> hazard.risk().word() + " " + hazard.cause())
+                .map(hazard -> hazard.risk().word() + " " + hazard.text())
                 .findFirst();
     }
 

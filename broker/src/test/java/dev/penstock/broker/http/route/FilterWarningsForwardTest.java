@@ -66,7 +66,7 @@ class FilterWarningsForwardTest {
 
         assertThat(warnings("PATCH", "/v1/groups/g", "{" + GOOD + "}")).isEmpty();
         assertThat(warnings("GET", "/v1/groups/g", "")).isEmpty();
-        assertThat(warnings("PATCH", "/v1/groups/g", "{" + MISSPELT + "}")).contains(WARNING);
+        assertThat(warnings("PATCH", "/v1/groups/g", "{" + ACCEPTED + "}")).contains(WARNING);
     }
 
     @Test

@@ -83,7 +83,7 @@ record Described(
 
             @Safe long deadLetters,
 
-            @Safe @Doc("The risks that it runs on purpose.") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            @Safe @Doc("The limitations that it has accepted.") @JsonInclude(JsonInclude.Include.NON_EMPTY)
             List<Risk> accept,
 
             @JsonUnwrapped Warnings warnings,

@@ -168,7 +168,7 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
             checks.refuse("", unnamed);
             return;
         }
-        sinks.check(sink);
+        sinks.check(sink, checks.acceptance(change));
         sinks.checkRotations(sink);
         if (kind == Kind.WEBHOOK && !change.creates() && change.patch().hasNonNull("secret")) {
             checks.attempt("secret", () -> sinks.checkSecret(resource.name(), resource.text("secret")));

@@ -84,7 +84,9 @@ public record DocumentResources(DocumentService documents, SourceResources sourc
         if (checks.isChanged(Kind.SOURCE, change.resource().text("stream"))) {
             checks.warn(List.of("its tables are checked after the change of its source is applied"));
         } else if (builds(change)) {
-            checks.warn(documents.check(wanted(change.resource())).join());
+            checks.warn(documents
+                    .check(wanted(change.resource()), checks.acceptance(change))
+                    .join());
         }
     }
 

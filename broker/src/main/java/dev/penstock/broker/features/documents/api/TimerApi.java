@@ -237,7 +237,8 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                                         was.stream(),
                                         timers.presentRequest(name).orElse(was.request()))
                                 .changedBy(TimerSettings.NOT_KEPT.changedBy(change.settings())),
-                        true)
+                        true,
+                        !TimerSettings.accepted(change.settings()).isEmpty())
                 .thenCompose(stored -> recorded(stored, change.settings()))
                 .thenApply(TimerApi::stored);
     }

@@ -13,6 +13,7 @@ import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.documents.DocumentService.Wanted;
 import dev.penstock.broker.features.documents.TimerSettings;
 import dev.penstock.broker.features.sources.api.SourceResources;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import java.util.List;
 
 /** The section {@code timers} of a resource file. */
@@ -39,7 +40,8 @@ public record TimerResources(DocumentService timers, SourceResources sources) im
         checks.warn(
                 checks.isChanged(Kind.SOURCE, change.resource().text("stream"))
                         ? List.of("its table is checked after the change of its source is applied")
-                        : timers.check(wanted(change.resource())).join());
+                        : timers.check(wanted(change.resource()), checks.acceptance(change))
+                                .join());
     }
 
     @Override
@@ -55,7 +57,7 @@ public record TimerResources(DocumentService timers, SourceResources sources) im
         sources.await(wanted.stream(), false, run);
         DocumentService.Stored stored = (change.creates()
                         ? timers.create(wanted)
-                        : timers.update(wanted.name(), present -> wanted, false))
+                        : timers.update(wanted.name(), present -> wanted, false, change.sets(AcceptedRisks.SETTING.name())))
                 .join();
         if (change.sets(TimerSettings.MAX_OVERDUE.name())) {
             timers.withChosenLimit(stored).join();

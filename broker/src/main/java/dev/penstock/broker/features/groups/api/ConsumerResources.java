@@ -196,7 +196,7 @@ public record ConsumerResources(
                             view -> view.group(change.resource().name()))
                     .filter(group -> !change.creates())
                     .map(GroupState::config);
-            risks().check(change.resource(), before, config, checks);
+            risks().check(change, before, config, checks);
         }
     }
 

@@ -2,14 +2,16 @@ package dev.penstock.broker.features.groups.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.Hazard;
-import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
+import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.ReaderAdmission;
+import dev.penstock.broker.features.sources.warnings.ActionAdvice;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.storage.model.EventFilter;
@@ -35,12 +37,18 @@ record ConsumerRisks(FilterCheck check) {
     private static final String ACCEPT = AcceptedRisks.SETTING.name();
 
     /** Reports what the writing of the consumer would refuse. The tables that the plan adds to its source are known only then. */
-    void check(Resource consumer, Optional<GroupConfig> before, GroupConfig wanted, Checks checks) {
+    void check(Change change, Optional<GroupConfig> before, GroupConfig wanted, Checks checks) {
+        Resource consumer = change.resource();
         String stream = consumer.text("stream");
         ReaderAdmission admission = check.admission();
         GroupConfig config = admission.withActions(wanted, before);
         Predicate<Hazard> isCured = hazard -> checks.getsOldValues(stream, statementsFor(stream, hazard));
-        List<Hazard> refused = admission.refused(stream, before, config).stream()
+        Acceptance acceptance = checks.acceptance(change);
+        List<Hazard> earlier =
+                before.map(stored -> admission.hazards(stream, stored)).orElse(List.of());
+        boolean asksForRows = ActionAdvice.asksForRows(consumer.members());
+        List<Hazard> refused = acceptance.refused(admission.hazards(stream, config), earlier).stream()
+                .map(hazard -> asksForRows ? ActionAdvice.withRead(hazard) : hazard)
                 .filter(hazard -> hazard.risk() != Risk.UNKNOWN_NAMES || !checks.isChanged(Kind.SOURCE, stream))
                 .filter(isCured.negate())
                 .toList();
@@ -49,7 +57,7 @@ record ConsumerRisks(FilterCheck check) {
                     .filter(warning -> warning.hazard().filter(isCured).isEmpty())
                     .toList()));
         } else {
-            checks.refuse("", Refused.of(refused));
+            checks.refuse("", acceptance.refusal(refused));
         }
     }
 

@@ -1,11 +1,15 @@
 package dev.penstock.broker.features.groups.api;
 
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.sources.FilterCheck;
+import dev.penstock.broker.features.sources.warnings.ActionAdvice;
 import dev.penstock.broker.features.streams.api.StreamSelection;
 import dev.penstock.broker.features.streams.api.TransformMembers;
+import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.bind.RecordReader;
+import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.RouteHandler;
@@ -15,6 +19,7 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -36,7 +41,9 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream, b
     /** @param groups by name. A request that repeats a group's transform is not refused after its tables have changed */
     public RouteHandler before(RouteHandler handler, Function<String, Optional<GroupState>> groups) {
         return StreamSelection.checkedBefore(
-                handler,
+                exchange -> ActionAdvice.asksForRows(exchange.request().json())
+                        ? advisingRead(handler, exchange)
+                        : handler.handle(exchange),
                 check,
                 defaultStream,
                 isOfSinks,
@@ -79,6 +86,15 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream, b
                             },
                             exchange.executor());
         };
+    }
+
+    private static CompletableFuture<Response> advisingRead(RouteHandler handler, Exchange exchange) {
+        return CompletableFuture.completedFuture(exchange)
+                .thenCompose(handler::handle)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure.getCause() instanceof Refused refused
+                                ? refused.advising(ActionAdvice::withRead)
+                                : failure));
     }
 
     private static boolean isNew(Transform transform, Optional<GroupState> group) {

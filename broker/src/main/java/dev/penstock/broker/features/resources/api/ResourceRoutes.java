@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.DaemonThreads;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Problem;
 import dev.penstock.broker.features.resources.ClusterResources;
@@ -43,6 +44,8 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Feature;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -80,7 +83,16 @@ public final class ResourceRoutes {
             ObjectNode resources,
 
             @Doc("Deletes the resources that the document does not have.") @Default("false")
-            boolean prune) {}
+            boolean prune,
+
+            @Doc(
+                    "Accepts the new causes of these limitations for the resources that change and have the word in their `accept` already.")
+            Optional<List<Risk>> accept) {
+
+        Set<Risk> acceptedAgain() {
+            return Set.copyOf(accept.orElse(List.of()));
+        }
+    }
 
     record PlanResourcesRequest(
             @JsonUnwrapped WantedResources wanted,
@@ -192,7 +204,12 @@ public final class ResourceRoutes {
         }
         return resources
                 .get()
-                .plan(wanted.resources(), wanted.prune(), exchange.identity().keyId(), request.assumeOldValues());
+                .plan(
+                        wanted.resources(),
+                        wanted.prune(),
+                        exchange.identity().keyId(),
+                        request.assumeOldValues(),
+                        wanted.acceptedAgain());
     }
 
     /** A new cluster stores its default retention by itself, right after its first election. */
@@ -235,17 +252,17 @@ public final class ResourceRoutes {
                     "nothing was applied, because these groups would lose their positions, which needs 'allow_replace': "
                             + String.join(", ", replaced));
         }
-        write(checked.changes(), exchange);
-        write(resources.get().choices(request.wanted().resources()), exchange);
+        write(checked.changes(), request.wanted().acceptedAgain(), exchange);
+        write(resources.get().choices(request.wanted().resources()), Set.of(), exchange);
         return checked;
     }
 
-    private void write(List<Change> changes, Exchange exchange) {
+    private void write(List<Change> changes, Set<Risk> acceptedAgain, Exchange exchange) {
         BooleanSupplier isLate = () -> exchange.abandoned() || exchange.leftOf(WAIT_MILLIS) == 0;
         ClusterResources cluster = resources.get();
 
         for (int made = 0; made < changes.size(); made++) {
-            Change change = changes.get(made);
+            Change change = changes.get(made).accepting(acceptedAgain);
             try {
                 if (isLate.getAsBoolean()) {
                     throw new Refused(OVERLOADED, "the time of the request is over");

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.expressions.EventShape;
 import dev.penstock.storage.model.Action;
@@ -13,8 +14,10 @@ import java.util.stream.Stream;
 final class ActionWarnings {
 
     private final Selection selection;
+    private final boolean wantsRows;
 
-    ActionWarnings(Selection selection) {
+    ActionWarnings(Selection selection, boolean wantsRows) {
+        this.wantsRows = wantsRows;
         this.selection = selection;
     }
 
@@ -28,29 +31,40 @@ final class ActionWarnings {
         PublicationFacts publication = selection.published.facts();
         String never = "the filter never selects the action " + action.word();
         if (publication.leftOut().contains(action.word())) {
-            return Optional.of(Warning.of(
-                    Risk.MISSED_EVENTS,
-                    never + ", because the publication leaves it out",
-                    String.join("; ", publication.publishAll()),
-                    publication.obstacleToAllActions()));
+            return Optional.of(Warning.of(new Hazard(
+                            Risk.MISSED_EVENTS,
+                            never + ", because the publication leaves it out",
+                            String.join("; ", publication.publishAll()),
+                            publication.obstacleToAllActions(),
+                            List.of())
+                    .about("unpublished action", "", action.word())));
         }
         List<TableName> aimedAt = selection.tables.stream()
                 .filter(table -> selection.aimsAt(table, action))
                 .toList();
         if (aimedAt.isEmpty()) {
-            return cause(action).map(cause -> Warning.of(Risk.MISSED_EVENTS, never + ", because " + cause));
+            return cause(action)
+                    .map(cause -> Warning.of(Hazard.of(Risk.MISSED_EVENTS, never + ", because " + cause, "")
+                            .about("unselected action", "", action.word())
+                            .fixedBy(
+                                    selection.asked.actions().contains(action.word())
+                                            ? Hazard.Fix.of(
+                                                    "Test for the action " + action.word() + " apart from the columns")
+                                            : selection.without(wantsRows, action))));
         }
         List<TableName> lacking = selection.worthAWarning(
                 aimedAt.stream().filter(table -> lacksIdentity(table, action)).toList(), aimedAt.size());
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(selection.lackingOldValues(
-                Risk.MISSING_OLD_VALUES,
-                tables -> never + " of " + NameHints.listed(tables)
-                        + ", because Postgres refuses it in a published table without a replica identity",
-                "",
-                lacking));
+        return Optional.of(Warning.of(selection
+                .lackingOldValues(
+                        Risk.MISSING_OLD_VALUES,
+                        never + " of " + NameHints.listed(lacking)
+                                + ", because Postgres refuses it in a published table without a replica identity",
+                        "",
+                        lacking)
+                .about(selection.ids("no identity", lacking, table -> List.of(action.word())))));
     }
 
     /** Why no table's events of this action can match; empty if the expression excludes them on purpose. */

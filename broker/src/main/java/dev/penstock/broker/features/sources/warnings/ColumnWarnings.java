@@ -1,8 +1,11 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
+import dev.penstock.base.text.ShellWord;
 import dev.penstock.expressions.RowMember;
 import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableArgument;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,14 +64,28 @@ final class ColumnWarnings {
     Warning missing(String subject, RowMember member, List<TableName> tables) {
         String start = subject + " is always missing, because ";
         String what = member.part() == RowMember.Part.KEY ? "key column " : "column ";
-        return tables.stream()
+        Optional<String> nearest = nearest(member, tables);
+        return Warning.of(tables.stream()
                 .flatMap(table -> unpublished(table, member.column()).stream())
                 .findFirst()
-                .map(cause -> cause.after(start))
-                .orElseGet(() -> Warning.of(
-                        Risk.UNKNOWN_NAMES,
-                        start + "there is no " + what + member.column() + " in " + NameHints.listed(tables)
-                                + NameHints.didYouMean(nearest(member, tables))));
+                .map(hazard -> hazard.withCause(start + hazard.cause()))
+                .orElseGet(() -> Warning.unknownName(
+                                "",
+                                member.column(),
+                                start + "there is no " + what + member.column() + " in " + NameHints.listed(tables)
+                                        + NameHints.didYouMean(nearest),
+                                "",
+                                "")
+                        .fixedBy(nearest.map(name -> corrected(subject, member, name))
+                                .orElse(Hazard.Fix.of("Name a " + what + "that the table has"))))
+                .about(selection.ids("name", tables, table -> List.of(member.column()))));
+    }
+
+    private Hazard.Fix corrected(String subject, RowMember member, String column) {
+        String right = new RowMember(member.part(), column).text();
+        return subject.equals(member.text())
+                ? selection.inWhere("Write " + right, subject, right)
+                : Hazard.Fix.of("Write " + column);
     }
 
     private Optional<String> nearest(RowMember member, List<TableName> tables) {
@@ -82,30 +99,35 @@ final class ColumnWarnings {
     }
 
     /** Why a column that exists is not published; empty if it does not exist. */
-    private Optional<Warning> unpublished(TableName table, String column) {
+    private Optional<Hazard> unpublished(TableName table, String column) {
         PublicationFacts publication = selection.published.facts();
         PublicationFacts.Table facts = publication.tables().get(table.text());
         if (facts != null && facts.generated().contains(column)) {
-            return Optional.of(Warning.of(
-                    Risk.UNKNOWN_NAMES,
+            return Optional.of(Warning.unknownName(
+                    table.text(),
+                    column,
                     "Postgres does not publish this generated column of " + table.text(),
                     "",
-                    "Use the columns that it is computed from"));
+                    "Use the columns from which " + column + " is computed"));
         }
         if (facts == null || !facts.unlisted().contains(column)) {
             return Optional.empty();
         }
         if (!facts.hasColumnList()) {
-            return Optional.of(Warning.of(
-                    Risk.UNKNOWN_NAMES,
+            return Optional.of(Warning.unknownName(
+                    table.text(),
+                    column,
                     "the source excludes this column of " + table.text(),
                     "",
-                    "`penstock sources include-column` ends that"));
+                    "If the stream may have the column, run `penstock sources include-column " + Hazard.SOURCE
+                            + " --table " + TableArgument.of(table.exactText()) + " --column "
+                            + ShellWord.of(column).orElse("NAME") + "`"));
         }
         List<String> columns = new ArrayList<>(selection.columns(table));
         columns.add(column);
-        return Optional.of(Warning.of(
-                Risk.UNKNOWN_NAMES,
+        return Optional.of(Warning.unknownName(
+                table.text(),
+                column,
                 "the publication's column list of " + table.text() + " leaves it out",
                 publication.setColumnList(table.text(), columns),
                 ""));
@@ -118,12 +140,14 @@ final class ColumnWarnings {
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(selection.lackingOldValues(
-                Risk.MISSING_OLD_VALUES,
-                tables -> member.text() + (member.column().isEmpty() ? " is incomplete" : " is always missing")
-                        + " in updates of " + NameHints.listed(tables)
-                        + ", because Postgres sends only the old values of the replica identity",
-                "A condition on record works without them, but it also selects the updates that leave the column as it is",
-                lacking));
+        return Optional.of(Warning.of(selection
+                .lackingOldValues(
+                        Risk.MISSING_OLD_VALUES,
+                        member.text() + (member.column().isEmpty() ? " is incomplete" : " is always missing")
+                                + " in updates of " + NameHints.listed(lacking)
+                                + ", because Postgres sends only the old values of the replica identity",
+                        "A condition on record works without them, but it also selects the updates that leave the column as it is",
+                        lacking)
+                .about(selection.ids("old value", lacking, table -> List.of(member.column())))));
     }
 }

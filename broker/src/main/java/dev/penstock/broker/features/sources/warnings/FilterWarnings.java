@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
@@ -9,7 +10,6 @@ import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.RowMember;
 import dev.penstock.expressions.ValueExpression;
 import dev.penstock.expressions.transforms.Transform;
-import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.KeyColumns;
@@ -53,18 +53,24 @@ public final class FilterWarnings {
                             new TableWarnings(selection).all(),
                             new ColumnWarnings(selection).all(),
                             filter.where().stream().flatMap(where -> new LiteralWarnings(selection, where).all()),
-                            new ActionWarnings(selection).all(),
+                            new ActionWarnings(selection, ActionAdvice.wantsRows(config, transform)).all(),
                             config.keyColumns().entrySet().stream()
                                     .flatMap(entry -> ofKeyColumns(selection, entry.getKey(), entry.getValue())),
-                            new OldValueWarnings(selection, transform).all(config, expressions))
+                            new OldValueWarnings(selection, transform, config).all(expressions))
                     .flatMap(some -> some.limit(MAX_WARNINGS))
                     .forEach(warnings::add);
-            if (warnings.isEmpty() && neverMatches(selection, config.filter().where())) {
-                warnings.add(Warning.of(
-                        Risk.MISSED_EVENTS,
-                        "the filter can never match, because no event of its tables and actions makes the"
-                                + " expression true"
-                                + (filter.oldValues().isEmpty() ? "" : "; only an update has changes")));
+            if (selection.cannotMatch()) {
+                if (warnings.isEmpty()
+                        && neverMatches(selection, config.filter().where())) {
+                    warnings.add(Warning.of(Hazard.of(
+                            Risk.MISSED_EVENTS,
+                            "the filter can never match, because no event of its tables and actions makes the"
+                                    + " expression true"
+                                    + (filter.oldValues().isEmpty() ? "" : "; only an update has changes"),
+                            "Change the expression, or name the actions that it is about")));
+                }
+                warnings.replaceAll(warning -> warning.map(hazard ->
+                        hazard.acceptable() == Hazard.Acceptable.YES ? selection.asNeverMatching(hazard) : hazard));
             }
         }
         // Another unknown name is refused as the same risk, and may be this one.
@@ -82,18 +88,10 @@ public final class FilterWarnings {
         UnloggedWarnings.of(new TableFilter(config.filter().tables()), published.facts())
                 .forEach(warnings::add);
         if (namesSeveralTables(config) && ConsumerKind.ofConfig(config).can(Ability.LEASE)) {
-            warnings.add(Warning.of(
+            warnings.add(Warning.of(Hazard.of(
                     Risk.UNORDERED_TABLES,
                     "key_columns orders each table by itself, so changes of two tables do not wait for each other even if their values are equal",
-                    "",
-                    "To handle a row together with its related rows, consume documents that join them"));
-        }
-        if (config.mode() == GroupConfig.Mode.ROWS && config.filter().actions().isEmpty()) {
-            warnings.add(Warning.of(
-                    Risk.MISSED_EVENTS,
-                    "the mode rows gets no deletes and no truncates; the mode changes has them",
-                    "",
-                    "If you need none, name the actions insert,update,read"));
+                    "To handle a row together with its related rows, consume documents that join them")));
         }
         return List.copyOf(warnings);
     }
@@ -102,9 +100,10 @@ public final class FilterWarnings {
         return filter.where().stream()
                 .flatMap(where -> where.quotedNames().stream())
                 .map(name -> Warning.of(
-                        Risk.MISSED_EVENTS,
-                        name + " is a text, so its test is the same for all events. For a column write record[" + name
-                                + "]"));
+                        Hazard.of(Risk.MISSED_EVENTS, name + " is a text, so its test is the same for all events", "")
+                                .fixedBy(Hazard.Fix.of("For a column write record[" + name + "]"))
+                                .about("quoted name", "", name)
+                                .with(Hazard.Acceptable.NO)));
     }
 
     /** The same table in several schemas is that of tenants, of which nobody expects one order. */
@@ -120,10 +119,6 @@ public final class FilterWarnings {
     private static boolean neverMatches(Selection selection, String where) {
         return selection.filter.evaluatesValues()
                 && !where.strip().equalsIgnoreCase("false")
-                && !selection.tables.isEmpty()
-                && !selection.names(Action.GAP)
-                && !selection.namesSchemaEvents()
-                && !selection.mayMatchMessages()
                 && selection.tables.stream().noneMatch(selection::mayMatch);
     }
 
@@ -144,7 +139,8 @@ public final class FilterWarnings {
             TableWarnings warnings = new TableWarnings(selection);
             return Stream.of(pattern.map(warnings::unmatched)
                     .orElseGet(() -> warnings.unpublished(TableName.parse(key)))
-                    .after("in key_columns, "));
+                    .after("in key_columns, ")
+                    .map(hazard -> hazard.fixedBy(Hazard.Fix.of(hazard.fix().sentence()))));
         }
         boolean follows = selection.filter.followsTables();
         return columns.stream()

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.expressions.EventShape;
 import dev.penstock.expressions.RowMember;
@@ -37,13 +38,13 @@ record GeneratedWarnings(
                 ? Stream.empty()
                 : facts.generated().stream()
                         .filter(column -> named(table).anyMatch(column::equals))
-                        .map(column -> Warning.of(
-                                Risk.UNKNOWN_NAMES,
-                                column
-                                        + " is always missing, because Postgres does not publish this generated column of "
-                                        + table.text(),
-                                "",
-                                "Use the columns that it is computed from"));
+                        .map(column -> Warning.of(Hazard.of(
+                                        Risk.UNKNOWN_NAMES,
+                                        column
+                                                + " is always missing, because Postgres does not publish this generated column of "
+                                                + table.text(),
+                                        "Use the columns from which " + column + " is computed")
+                                .about(List.of(selection.id("generated", table, column)))));
     }
 
     private Stream<String> named(TableName table) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.expressions.ComparedColumn;
 import dev.penstock.expressions.Misfits;
 import dev.penstock.expressions.RowMember;
@@ -44,22 +45,37 @@ final class LiteralWarnings {
         List<TableName> failing = tables.stream()
                 .filter(table -> misfit(compared, table).isPresent())
                 .toList();
-        return selection.worthAWarning(failing, tables.size()).stream()
+        List<TableName> worth = selection.worthAWarning(failing, tables.size());
+        List<Hazard> hazards = worth.stream()
+                .flatMap(table -> misfit(compared, table).stream())
+                .toList();
+        return hazards.stream()
                 .findFirst()
-                .flatMap(table -> misfit(compared, table));
+                .map(first -> Warning.of(first.about(
+                        hazards.stream().flatMap(one -> one.ids().stream()).toList())));
     }
 
-    private Optional<Warning> misfit(ComparedColumn compared, TableName table) {
+    private Optional<Hazard> misfit(ComparedColumn compared, TableName table) {
         RowMember member = compared.member();
         return column(table, member)
                 .flatMap(column -> Misfits.of(
                                 compared,
                                 other -> column(table, other),
                                 selection.published.facts().locale())
-                        .map(misfit -> Warning.of(
-                                misfit.risk(),
-                                member.text() + " has the type " + column.type().declared() + " in " + table.text()
-                                        + ", " + misfit.text())));
+                        .map(misfit -> corrected(misfit)
+                                .withCause(member.text() + " has the type "
+                                        + column.type().declared() + " in " + table.text() + ", "
+                                        + misfit.hazard().cause())
+                                .about(List.of(selection.id(
+                                        misfit.kind(), table, (member.text() + " " + misfit.literal()).strip())))));
+    }
+
+    private Hazard corrected(Misfits.Misfit misfit) {
+        Hazard hazard = misfit.hazard();
+        return misfit.meant()
+                .filter(meant -> meant.matches("'[^'\\\\]*'"))
+                .map(meant -> hazard.fixedBy(selection.inWhere(hazard.fix().sentence(), misfit.literal(), meant)))
+                .orElse(hazard);
     }
 
     /** Documents and the firings of a timer have the columns of their root. */

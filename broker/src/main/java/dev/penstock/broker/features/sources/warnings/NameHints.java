@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.base.text.DidYouMean;
 import dev.penstock.storage.model.TableName;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,33 @@ final class NameHints {
         return name.length() > MAX_CHARACTERS
                 ? Optional.empty()
                 : DidYouMean.nearest(name.toLowerCase(Locale.ROOT), known, one -> one.toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Returns whether a name is a slip for the similar one: it has the same letters in another case or order, lacks or adds the s of a plural,
+     * or has the schema public or a schema too many. Any other may be that of a table which is yet to come, as carts is beside cards.
+     */
+    static boolean isMisspelt(String name, String similar) {
+        List<String> wrong = parts(name);
+        List<String> right = parts(similar);
+        boolean hasRightSchema = wrong.size() != right.size()
+                || wrong.getFirst().equals("public")
+                || hasLettersOf(wrong.getFirst(), right.getFirst());
+        return hasRightSchema && hasLettersOf(wrong.getLast(), right.getLast());
+    }
+
+    private static List<String> parts(String name) {
+        return List.of(name.toLowerCase(Locale.ROOT).replaceAll("['\"]", "").split("\\.", 2));
+    }
+
+    /** Names with other numbers are those of shards, tenants or versions. */
+    private static boolean hasLettersOf(String one, String other) {
+        return one.replaceAll("\\D", "").equals(other.replaceAll("\\D", ""))
+                && (Arrays.equals(
+                                one.chars().sorted().toArray(),
+                                other.chars().sorted().toArray())
+                        || one.equals(other + "s")
+                        || other.equals(one + "s"));
     }
 
     /** The end of a warning that suggests a name; empty if there is none. */

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.EventShape;
@@ -34,14 +35,18 @@ final class OldValueWarnings {
 
     private final Selection selection;
     private final Transform transform;
+    private final GroupConfig config;
+    private final boolean wantsRows;
 
-    OldValueWarnings(Selection selection, Transform transform) {
+    OldValueWarnings(Selection selection, Transform transform, GroupConfig config) {
+        this.config = config;
+        this.wantsRows = ActionAdvice.wantsRows(config, transform);
         this.selection = selection;
         this.transform = transform;
     }
 
     /** @param expressions that read the transformed event, by the name of their setting */
-    Stream<Warning> all(GroupConfig config, Map<String, ValueExpression> expressions) {
+    Stream<Warning> all(Map<String, ValueExpression> expressions) {
         Map<String, ValueExpression> all = new TreeMap<>(expressions);
         if (transform.shape() instanceof MessageShape.Body body) {
             all.put(BODY, body.expression());
@@ -52,9 +57,9 @@ final class OldValueWarnings {
                         Stream.of(
                                 ofDroppedDeletes(),
                                 ofDoubtfulDeletes(),
-                                ofLargeValues(config),
+                                ofLargeValues(),
                                 ofKeyColumns(config.keyColumns()),
-                                ofUnnamedValues(config)),
+                                ofUnnamedValues()),
                         all.entrySet().stream()
                                 .flatMap(one -> Stream.of(
                                         ofExpression(one.getKey(), one.getValue(), Action.UPDATE),
@@ -62,32 +67,39 @@ final class OldValueWarnings {
                                                 .filter(found -> !(keepsRows
                                                         && one.getKey().equals(BODY))),
                                         ofLargeValues(one.getKey(), one.getValue()))))
-                .flatMap(Optional::stream);
+                .flatMap(Optional::stream)
+                .map(Warning::of);
     }
 
-    private Optional<Warning> ofDroppedDeletes() {
-        return ofOldValues(
-                Action.DELETE,
-                table -> !selection.removesRows && !selection.mayMatch(table, Action.DELETE),
-                tables -> "the filter cannot decide the deletes of " + NameHints.listed(tables)
-                        + ", because a delete has only the columns of the replica identity ("
-                        + String.join(", ", selection.identity(tables.get(0)).orElseThrow()) + ")",
-                forDeletes());
+    private Optional<Hazard> ofDroppedDeletes() {
+        return affected(Action.DELETE, table -> !selection.removesRows && !selection.mayMatch(table, Action.DELETE))
+                .map(tables -> ofDeletes(
+                        "dropped deletes",
+                        "the filter cannot decide the deletes of " + NameHints.listed(tables)
+                                + ", because a delete has only the columns of the replica identity ("
+                                + String.join(
+                                        ", ", selection.identity(tables.get(0)).orElseThrow()) + ")",
+                        tables));
     }
 
-    private String forDeletes() {
-        String without = selection.without(Action.DELETE);
-        return (without.isEmpty() ? "" : without + ". ")
-                + "A group, a webhook or a sink that keeps rows should set remove_unmatched (--remove-unmatched),"
-                + " which also removes the rows that leave the filter";
+    private Hazard ofDeletes(String kind, String cause, List<TableName> tables) {
+        return selection
+                .lackingOldValues(
+                        Risk.MISSING_OLD_VALUES,
+                        cause,
+                        "A group, a webhook or a sink that keeps rows should set remove_unmatched (--remove-unmatched),"
+                                + " which also removes the rows that leave the filter",
+                        tables)
+                .about(selection.ids(kind, tables, table -> List.of("")))
+                .fixedBy(selection.without(wantsRows, Action.DELETE));
     }
 
     /** A filter that is true of a row without any columns loses no deletes. */
-    private Optional<Warning> ofDoubtfulDeletes() {
+    private Optional<Hazard> ofDoubtfulDeletes() {
         return selection
                 .filter
                 .where()
-                .flatMap(where -> ofOldValues(
+                .flatMap(where -> affected(
                         Action.DELETE,
                         table -> !selection.removesRows
                                 && selection.mayMatch(table, Action.DELETE)
@@ -95,14 +107,16 @@ final class OldValueWarnings {
                                         new EventShape(Optional.of(table), Action.DELETE, member -> false))
                                 && where.members(Selection.ideal(table, Action.DELETE)).stream()
                                         .anyMatch(member -> member.part() != RowMember.Part.CHANGES
-                                                && withoutOldValue(table).contains(member.column())),
-                        tables -> "the filter reads columns that the deletes of " + NameHints.listed(tables) + " lack"
+                                                && withoutOldValue(table).contains(member.column()))))
+                .map(tables -> ofDeletes(
+                        "doubtful deletes",
+                        "the filter reads columns that the deletes of " + NameHints.listed(tables) + " lack"
                                 + ONLY_IDENTITY + ", so it cannot decide them",
-                        forDeletes()));
+                        tables));
     }
 
     /** A sink that removes rows reads such values from the source. */
-    private Optional<Warning> ofLargeValues(GroupConfig config) {
+    private Optional<Hazard> ofLargeValues() {
         return selection
                 .filter
                 .where()
@@ -116,7 +130,7 @@ final class OldValueWarnings {
                         ", so the filter cannot decide it"));
     }
 
-    private Optional<Warning> ofLargeValues(String setting, ValueExpression expression) {
+    private Optional<Hazard> ofLargeValues(String setting, ValueExpression expression) {
         return ofLargeValues(
                 setting,
                 table -> expression.members(Selection.ideal(table, Action.UPDATE)).stream()
@@ -125,40 +139,48 @@ final class OldValueWarnings {
                 "");
     }
 
-    private Optional<Warning> ofLargeValues(
+    private Optional<Hazard> ofLargeValues(
             String reader, Function<TableName, Stream<RowMember>> searched, String effect) {
         Function<TableName, List<String>> names =
                 searched.andThen(members -> members.filter(member -> member.part() == RowMember.Part.RECORD)
                         .map(RowMember::text)
                         .toList());
         return ofUnchanged(
-                table -> !names.apply(table).isEmpty(),
+                "searched by " + reader,
+                names,
                 tables -> reader + " reads " + String.join(", ", names.apply(tables.get(0))) + ", which an update of "
                         + NameHints.listed(tables) + " lacks if the value is large (from about 2 kB) and unchanged"
                         + effect);
     }
 
-    private Optional<Warning> ofKeyColumns(Map<String, List<String>> keyColumns) {
+    private Optional<Hazard> ofKeyColumns(Map<String, List<String>> keyColumns) {
         Predicate<TableName> lacks = table -> KeyColumns.of(keyColumns, table)
                 .filter(columns -> !Collections.disjoint(columns, withoutOldValue(table)))
                 .isPresent();
-        Function<List<TableName>, String> text =
-                tables -> "with these key_columns, a delete of " + NameHints.listed(tables)
-                        + " waits for all earlier messages of its table, and an update that changes them is ordered only by the new values"
-                        + ONLY_IDENTITY;
-        String alternative = selection.without(Action.UPDATE, Action.DELETE);
-        return ofOldValues(Action.UPDATE, lacks, text, alternative)
-                .or(() -> ofOldValues(Action.DELETE, lacks, text, alternative));
+        return affected(Action.UPDATE, lacks)
+                .or(() -> affected(Action.DELETE, lacks))
+                .map(tables -> selection
+                        .lackingOldValues(
+                                Risk.MISSING_OLD_VALUES,
+                                "with these key_columns, a delete of " + NameHints.listed(tables)
+                                        + " waits for all earlier messages of its table, and an update that changes them is ordered only by the new values"
+                                        + ONLY_IDENTITY,
+                                selection
+                                        .without(wantsRows, Action.UPDATE, Action.DELETE)
+                                        .sentence(),
+                                tables)
+                        .about(selection.ids("key columns", tables, table -> List.of(""))));
     }
 
     /** Other formats name such a value or have a placeholder for it. A sink that replaces whole rows reads it from the source. */
-    private Optional<Warning> ofUnnamedValues(GroupConfig config) {
+    private Optional<Hazard> ofUnnamedValues() {
         if (!ConsumerKind.ofConfig(config).can(Ability.LEASE)
                 || !(transform.shape() == Format.ROW || transform.hasBody())) {
             return Optional.empty();
         }
         return ofUnchanged(
-                table -> !unnamed(table).isEmpty(),
+                "unnamed",
+                this::unnamed,
                 tables -> "an update lacks a large value (from about 2 kB) that it does not change, and "
                         + (transform.hasBody() ? "transform.body" : "the format row")
                         + " does not say so, so a consumer may take it for null. This can happen to "
@@ -182,13 +204,20 @@ final class OldValueWarnings {
         return !body.readsUnchanged() && (byName || read.contains(new RowMember(RowMember.Part.RECORD, "")));
     }
 
-    private Optional<Warning> ofExpression(String setting, ValueExpression expression, Action action) {
-        return ofOldValues(
-                action,
-                table -> !missing(expression, table, action).isEmpty(),
-                tables -> setting + " needs " + String.join(", ", missing(expression, tables.get(0), action))
-                        + ", which the " + action.word() + "s of " + NameHints.listed(tables) + " lack" + ONLY_IDENTITY,
-                selection.without(action));
+    private Optional<Hazard> ofExpression(String setting, ValueExpression expression, Action action) {
+        return affected(action, table -> !missing(expression, table, action).isEmpty())
+                .map(tables -> selection
+                        .lackingOldValues(
+                                Risk.MISSING_OLD_VALUES,
+                                setting + " needs " + String.join(", ", missing(expression, tables.get(0), action))
+                                        + ", which the " + action.word() + "s of " + NameHints.listed(tables) + " lack"
+                                        + ONLY_IDENTITY,
+                                "",
+                                tables)
+                        .about(selection.ids(
+                                action.word() + " in " + setting, tables, table -> missing(expression, table, action)))
+                        // An expression that reads changes is about updates, so nobody means to leave these out.
+                        .fixedBy(action == Action.DELETE ? selection.without(wantsRows, action) : Hazard.Fix.NONE));
     }
 
     /** An expression that tests a column of a delete with {@code has} expects it to be missing. */
@@ -222,30 +251,33 @@ final class OldValueWarnings {
                 .toList();
     }
 
-    private Optional<Warning> ofOldValues(
-            Action action,
-            Predicate<TableName> isAffected,
-            Function<List<TableName>, String> text,
-            String alternative) {
-        return affected(action, isAffected)
-                .map(tables -> selection.lackingOldValues(Risk.MISSING_OLD_VALUES, text, alternative, tables));
-    }
-
-    private Optional<Warning> ofUnchanged(Predicate<TableName> isAffected, Function<List<TableName>, String> text) {
+    /** @param columns returns those that the reader would lack in a table */
+    private Optional<Hazard> ofUnchanged(
+            String kind, Function<TableName, List<String>> columns, Function<List<TableName>, String> text) {
         boolean reads = selection.published.wholeRows();
         Map<String, String> unreadable = selection.published.facts().capture().unreadable();
         return affected(
                         Action.UPDATE,
-                        table -> (!reads || unreadable.containsKey(table.text())) && isAffected.test(table))
-                .map(tables -> selection.lackingOldValues(
-                        Risk.MISSING_LARGE_VALUES,
-                        text,
-                        reads
-                                ? "The source cannot read such values from "
-                                        + tables.getFirst().text() + ", because "
-                                        + unreadable.get(tables.getFirst().text())
-                                : "With `penstock sources update --whole-rows` the source reads such values from the table",
-                        tables));
+                        table -> (!reads || unreadable.containsKey(table.text()))
+                                && !columns.apply(table).isEmpty())
+                .map(
+                        tables -> selection
+                                .lackingOldValues(
+                                        Risk.MISSING_LARGE_VALUES,
+                                        text.apply(tables),
+                                        reads
+                                                ? "The source cannot read such values from "
+                                                        + tables.getFirst().text() + ", because "
+                                                        + unreadable.get(tables.getFirst()
+                                                                .text())
+                                                : "",
+                                        tables)
+                                .about(selection.ids(kind, tables, columns))
+                                .fixedBy(
+                                        reads
+                                                ? Hazard.Fix.NONE
+                                                : Hazard.Fix.of(
+                                                        "With `penstock sources update --whole-rows` the source reads such values from the table")));
     }
 
     /** Considers the tables whose events of this action the filter could select if they had all old values. */

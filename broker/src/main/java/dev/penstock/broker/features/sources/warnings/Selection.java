@@ -15,11 +15,14 @@ import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.ReplicaIdentities;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +36,7 @@ final class Selection {
 
     static final Set<String> MESSAGE_COLUMNS = Set.of("", "prefix", "content", "transactional", "encoding");
     private static final int MAX_TABLES_IN_SQL = 20;
+    private static final TableFilter ANY_TABLE = new TableFilter(List.of());
 
     final GroupFilter filter;
     final TableFilter tableFilter;
@@ -50,6 +54,8 @@ final class Selection {
     /** The tables as the reader has written them, with the names of partitioned tables. */
     private final TableFilter writtenTables;
 
+    private final EventFilter written;
+
     Selection(EventFilter written, GroupFilter filter, Published published) {
         this(written, filter, published, false);
     }
@@ -62,6 +68,7 @@ final class Selection {
         this.published = ofSource.seenBy(selecting);
         this.asked = filter.where().map(Where::askedNames).orElse(AskedNames.NONE);
         this.actions = written.actions();
+        this.written = written;
         this.writtenTables = new TableFilter(written.tables());
         Stream<String> names = selecting.isOpen()
                 ? published.columns().keySet().stream()
@@ -174,9 +181,49 @@ final class Selection {
         return members;
     }
 
-    /** Makes a warning that old values end. It has the guard's statements for the first tables, or else the guard's obstacle. */
-    Warning lackingOldValues(
-            Risk risk, Function<List<TableName>, String> cause, String alternative, List<TableName> lacking) {
+    /** Returns whether no event can pass the filter, although all tables that it names are there. */
+    boolean cannotMatch() {
+        return !tables.isEmpty()
+                && tables.containsAll(tableFilter.named())
+                && !names(Action.GAP)
+                && !namesSchemaEvents()
+                && !mayMatchMessages()
+                && tables.stream()
+                        .noneMatch(table -> TABLE_ACTIONS.stream()
+                                .anyMatch(action -> mayMatch(table, action)
+                                        && !published.facts().leftOut().contains(action.word())));
+    }
+
+    /** Returns the hazard as one of a filter that cannot match. Each such filter is a cause of its own. */
+    Hazard asNeverMatching(Hazard hazard) {
+        return hazard.with(Hazard.Acceptable.NO)
+                .about(
+                        "filter",
+                        "",
+                        String.join(
+                                " ", String.join(",", written.tables()), String.join(",", actions), written.where()));
+    }
+
+    /** Partitions count as their table, and so do the tables of one name in the schemas of a pattern, because more of them come all the time. */
+    Hazard.Id id(String kind, TableName table, String detail) {
+        TableName whole = published.facts().identities().wholeOf(table, ANY_TABLE);
+        String name = writtenTables.patterns().stream()
+                .filter(pattern -> pattern.table().isPresent() && pattern.matches(whole))
+                .map(TablePattern::text)
+                .findFirst()
+                .orElse(whole.text());
+        return new Hazard.Id(kind, name, detail);
+    }
+
+    /** Returns an id for each of the tables and each of its details. */
+    List<Hazard.Id> ids(String kind, List<TableName> some, Function<TableName, List<String>> details) {
+        return some.stream()
+                .flatMap(table -> details.apply(table).stream().map(detail -> id(kind, table, detail)))
+                .toList();
+    }
+
+    /** Makes a hazard that old values end. It has the guard's statements for the first tables, or else the guard's obstacle. */
+    Hazard lackingOldValues(Risk risk, String cause, String alternative, List<TableName> lacking) {
         ReplicaIdentities identities = published.facts().identities();
         List<String> wholes = lacking.stream()
                 .map(table -> identities.wholeOf(table, writtenTables).text())
@@ -185,35 +232,59 @@ final class Selection {
         List<IdentityAdvice> advice = wholes.stream()
                 .map(table -> identities.toFull().getOrDefault(table, IdentityAdvice.NONE))
                 .toList();
-        Optional<String> obstacle =
-                advice.stream().flatMap(one -> one.obstacles().stream()).findFirst();
-        return Warning.of(
-                obstacle.map(text -> Hazard.of(
-                                risk, cause.apply(lacking), alternative.isEmpty() ? text : text + ". " + alternative))
-                        .orElseGet(() -> new Hazard(
-                                risk,
-                                cause.apply(lacking),
-                                IdentityAdvice.ofAll(advice.stream()
-                                                .limit(MAX_TABLES_IN_SQL)
-                                                .toList())
-                                        .sql(),
-                                alternative,
-                                wholes)),
-                lacking.stream().map(table -> cause.apply(List.of(table))).collect(Collectors.toSet()));
+        return advice.stream()
+                .flatMap(one -> one.obstacles().stream())
+                .findFirst()
+                .map(text -> Hazard.of(risk, cause, alternative.isEmpty() ? text : text + ". " + alternative))
+                .orElseGet(() -> new Hazard(
+                        risk,
+                        cause,
+                        IdentityAdvice.ofAll(
+                                        advice.stream().limit(MAX_TABLES_IN_SQL).toList())
+                                .sql(),
+                        alternative,
+                        wholes));
     }
 
-    /** Returns a sentence with the other actions of rows that the filter selects, or nothing if there are none. */
-    String without(Action... failing) {
-        List<String> others = OF_ROWS.stream()
+    /**
+     * Returns the advice to name the other actions that the filter selects, if there are any.
+     *
+     * @param wantsRows whether the reader has asked for existing rows
+     */
+    Hazard.Fix without(boolean wantsRows, Action... failing) {
+        List<String> others = TABLE_ACTIONS.stream()
+                .filter(action ->
+                        action == Action.READ ? wantsRows : OF_ROWS.contains(action) || actions.contains(action.word()))
                 .filter(action -> !List.of(failing).contains(action))
                 .filter(action -> tables.stream().anyMatch(table -> mayMatch(table, action)))
                 .map(Action::word)
                 .toList();
-        return others.isEmpty()
-                ? ""
-                : "If you need no "
-                        + Stream.of(failing).map(action -> action.word() + "s").collect(Collectors.joining(" and "))
-                        + ", name only the actions " + String.join(",", others);
+        return ActionAdvice.only(
+                "If you need no "
+                        + Stream.of(failing).map(action -> action.word() + "s").collect(Collectors.joining(" and ")),
+                others);
+    }
+
+    /** Returns the fix that corrects a part of the expression. It has the new expression only if that part stands in it as it is given. */
+    Hazard.Fix inWhere(String sentence, String wrong, String right) {
+        Matcher found = Pattern.compile("(?<![\\w.])" + Pattern.quote(wrong) + "(?!\\w)")
+                .matcher(written.where());
+        return found.find() && (wrong.startsWith("'") || right.matches("[a-z.]+\\.[A-Za-z_]\\w*"))
+                ? Hazard.Fix.of(sentence, "--where", List.of(found.replaceAll(Matcher.quoteReplacement(right))))
+                : Hazard.Fix.of(sentence);
+    }
+
+    /** Returns the fix that corrects one of the filter's tables. */
+    Hazard.Fix inTables(String wrong, String right) {
+        String sentence = "Write " + right;
+        return written.tables().contains(wrong)
+                ? Hazard.Fix.of(
+                        sentence,
+                        "--table",
+                        written.tables().stream()
+                                .map(one -> one.equals(wrong) ? right : one)
+                                .toList())
+                : Hazard.Fix.of(sentence);
     }
 
     private boolean isSent(TableName table, Action action, RowMember member) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.replicator.feed.KeySpelling;
@@ -23,23 +24,25 @@ public final class SpellingWarnings {
                 .filter(table -> table.isPublished() && filter.tables().wants(table.name(), table.isDerived()))
                 // A timer has only inserts.
                 .filter(table -> !(table.isDerived() && table.name().schema().equals(Timer.SCHEMA)))
-                .flatMap(SpellingWarnings::columns)
+                .flatMap(table -> columns(table).map(column -> of(table.name().text(), column)))
                 .limit(FilterWarnings.MAX_WARNINGS)
-                .map(
-                        column -> Warning.of(
-                                Risk.KEY_SPELLING,
-                                "the key " + column
-                                        + " can have several spellings of one value, as Bob and bob, and the destination orders each of them by itself,"
-                                        + " so the delete of Bob can arrive after the insert of bob",
-                                "",
-                                "Accept the risk if each key is always written in one way, or if the consumers compare keys as text"))
                 .toList();
+    }
+
+    private static Warning of(String table, String column) {
+        return Warning.of(Hazard.of(
+                        Risk.KEY_SPELLING,
+                        "the key " + table + "." + column
+                                + " can have several spellings of one value, as Bob and bob, and the destination orders each of them by itself,"
+                                + " so the delete of Bob can arrive after the insert of bob",
+                        "Give the messages a key that has one spelling, unless each key is always written in one way or the consumers compare keys as text")
+                .about("key", table, column));
     }
 
     private static Stream<String> columns(TableVersion table) {
         return table.orderColumns().stream()
                 .filter(column ->
                         table.leftOutOfOrder().contains(column.name()) || KeySpelling.ignoresCase(column.type()))
-                .map(column -> table.name().text() + "." + column.name());
+                .map(column -> column.name());
     }
 }

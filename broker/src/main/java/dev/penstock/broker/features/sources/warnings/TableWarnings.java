@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.base.alerts.Words;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -17,8 +18,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Warnings about tables, schemas and patterns that have no events. A name that the database lacks, and that is like no published one, is
- * no hazard, because consumers are often created before the migration of their table. Only published names are suggested. Immutable.
+ * Warnings about tables, schemas and patterns that have no events. A name that the database lacks is
+ * no hazard, because consumers are often created before the migration of their table, unless it misspells a published one. Only published names are suggested. Immutable.
  */
 final class TableWarnings {
 
@@ -52,7 +53,11 @@ final class TableWarnings {
 
     Warning unpublished(TableName table) {
         if (published.isDerived(table)) {
-            return Warning.of(Risk.UNKNOWN_NAMES, "the filter does not name the derived table " + table.text());
+            return unknown(
+                    table.text(),
+                    "the filter does not name the derived table " + table.text(),
+                    "",
+                    "Name " + table.text() + " among the tables of the filter");
         }
         if (facts.unpublished().containsKey(table.text())) {
             return explained(table);
@@ -63,16 +68,21 @@ final class TableWarnings {
         return notFound(
                 "table " + table.exactText() + " is not published, and was not found in the database" + among,
                 table.text(),
-                nearest(table));
+                nearest(table),
+                meant -> selection.inTables(
+                        table.exactText(), TableName.parse(meant).exactText()));
     }
 
-    /** Names that differ only in their numbers are those of shards, tenants or versions, and no typing errors. */
-    private static Warning notFound(String text, String name, Optional<String> nearest) {
+    private static Warning unknown(String table, String cause, String sql, String alternative) {
+        return Warning.of(Warning.unknownName(table, "", cause, sql, alternative));
+    }
+
+    private static Warning notFound(
+            String text, String name, Optional<String> nearest, Function<String, Hazard.Fix> fix) {
         String whole = text + NameHints.didYouMean(nearest);
-        return nearest.filter(other -> !other.replaceAll("\\d", "").equals(name.replaceAll("\\d", "")))
-                        .isPresent()
-                ? Warning.of(Risk.UNKNOWN_NAMES, whole)
-                : new Warning(whole);
+        return nearest.filter(meant -> NameHints.isMisspelt(name, meant))
+                .map(meant -> unknown(name, whole, "", "").map(hazard -> hazard.fixedBy(fix.apply(meant))))
+                .orElseGet(() -> new Warning(whole));
     }
 
     Warning unmatched(TablePattern pattern) {
@@ -84,10 +94,13 @@ final class TableWarnings {
                 .or(() -> derived()
                         .filter(pattern::matches)
                         .findFirst()
-                        .map(table -> Warning.of(
-                                Risk.UNKNOWN_NAMES,
-                                text + ", and only its name selects the derived table " + table.text())))
-                .orElseGet(() -> notFound(text, pattern.text(), nearest(pattern)));
+                        .map(table -> unknown(
+                                pattern.text(),
+                                text + ", and only its name selects the derived table " + table.text(),
+                                "",
+                                "Name " + table.text() + " among the tables of the filter")))
+                .orElseGet(() -> notFound(
+                        text, pattern.text(), nearest(pattern), meant -> selection.inTables(pattern.text(), meant)));
     }
 
     private Warning explained(TableName table) {
@@ -97,33 +110,39 @@ final class TableWarnings {
         // The guard has not looked at a table that is not published, but these commands ask it.
         return switch (found.kind()) {
             case TABLE ->
-                Warning.of(
-                        Risk.UNKNOWN_NAMES,
+                unknown(
+                        table.text(),
                         name + " is not published",
                         "",
-                        "`penstock sources add-table SOURCE " + argument + "` publishes it");
+                        "Publish the table with `penstock sources add-table " + Hazard.SOURCE + " " + argument + "`");
             case UNLOGGED ->
-                Warning.of(
-                        Risk.UNKNOWN_NAMES,
+                unknown(
+                        table.text(),
                         name + " is not published, because it is unlogged",
                         "",
                         "`penstock sources check --table " + argument + "` prints the SQL that helps");
             case NO_TABLE ->
-                Warning.of(
-                        Risk.UNKNOWN_NAMES,
-                        table.text() + " is a view or a foreign table, which Postgres cannot publish");
+                unknown(
+                        table.text(),
+                        table.text() + " is a view or a foreign table, which Postgres cannot publish",
+                        "",
+                        "Name the tables from which " + table.text() + " gets its rows");
             case BY_PARTITIONS ->
-                Warning.of(
-                        Risk.UNKNOWN_NAMES,
+                unknown(
+                        table.text(),
                         "the changes of " + name + " are published under the names of its partitions",
                         facts.alter() + " SET (publish_via_partition_root = true)",
-                        "A filter that selects those works as it is");
+                        "Name the partitions in the filter, or publish their changes under the name of the table");
             case BY_ROOT ->
-                Warning.of(
-                        Risk.UNKNOWN_NAMES,
-                        "the changes of the partition " + table.text()
-                                + " are published under the name of its partitioned" + " table"
-                                + NameHints.didYouMean(Optional.of(found.root())));
+                unknown(
+                                table.text(),
+                                "the changes of the partition " + table.text()
+                                        + " are published under the name of its partitioned table"
+                                        + NameHints.didYouMean(Optional.of(found.root())),
+                                "",
+                                "")
+                        .map(hazard -> hazard.fixedBy(Hazard.Fix.of(
+                                "Name " + found.root() + ", and select the rows of the partition with a condition")));
         };
     }
 
@@ -177,13 +196,22 @@ final class TableWarnings {
         String text = "metadata." + member + " is never '" + name + "' in the published tables that the filter selects";
         Optional<String> nearest = NameHints.nearest(name.substring(name.indexOf('.') + 1), known);
         if (parts(sorted(published.columns().keySet()), part).contains(name)) {
-            return Warning.of(Risk.MISSED_EVENTS, text);
+            return Warning.of(Hazard.of(
+                            Risk.MISSED_EVENTS,
+                            text,
+                            "Add '" + name + "' to the tables of the filter, or leave this test out")
+                    .about("unselected " + member, "", name)
+                    .with(Hazard.Acceptable.NO));
         }
         return sorted(facts.unpublished().keySet()).stream()
                 .filter(table -> part.apply(table).equals(name) && selection.tableFilter.wants(table))
                 .findFirst()
                 .map(table -> explained(table).after(text + ": "))
-                .orElseGet(() -> notFound(text, "'" + name + "'", nearest.map(found -> "'" + found + "'")));
+                .orElseGet(() -> notFound(
+                        text,
+                        "'" + name + "'",
+                        nearest.map(found -> "'" + found + "'"),
+                        meant -> selection.inWhere("Write " + meant, "'" + name + "'", meant)));
     }
 
     private static List<TableName> sorted(Collection<String> names) {

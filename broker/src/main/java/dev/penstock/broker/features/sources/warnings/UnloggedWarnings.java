@@ -1,10 +1,12 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,11 +30,14 @@ final class UnloggedWarnings {
                         || filter.patterns().stream()
                                 .anyMatch(pattern -> pattern.table().isPresent() && pattern.matches(table)))
                 .findFirst();
-        return asked.map(table -> Warning.of(
-                        Risk.MISSED_EVENTS,
-                        "the partition " + name + " of " + table.text() + " has no events, because it is unlogged",
-                        String.join("; ", unlogged.cure()),
-                        unlogged.obstacle()))
+        return asked.map(table -> Warning.of(new Hazard(
+                                Risk.MISSED_EVENTS,
+                                "the partition " + name + " of " + table.text()
+                                        + " has no events, because it is unlogged",
+                                String.join("; ", unlogged.cure()),
+                                unlogged.obstacle(),
+                                List.of())
+                        .about("unlogged", name, "")))
                 .orElseGet(() -> new Warning("table " + name
                         + " has no events, because it is unlogged. If you need them, " + unlogged.advice()));
     }

@@ -4,61 +4,51 @@ import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 
 /**
  * Something that a reader will not get as its settings suggest.
  *
  * @param hazard present if a new reader is refused for it
- * @param cases tell it from the warnings that the reader had before a change: one text for each of its tables
  */
-public record Warning(String text, Optional<Hazard> hazard, Set<String> cases) {
+public record Warning(String text, Optional<Hazard> hazard) {
 
     public Warning(String text) {
-        this(text, Optional.empty(), Set.of());
+        this(text, Optional.empty());
     }
 
-    public static Warning of(Risk risk, String cause) {
-        return of(risk, cause, "", "");
+    public static Warning of(Hazard hazard) {
+        return new Warning(hazard.text(), Optional.of(hazard));
     }
 
-    static Warning of(Risk risk, String cause, String sql, String alternative) {
-        return of(new Hazard(risk, cause, sql, alternative, List.of()), Set.of(cause));
+    /** Returns the hazard of a table or a column that events do not have. The alert {@code names_unpublished} reports it. */
+    public static Hazard unknownName(String table, String column, String cause, String sql, String alternative) {
+        return new Hazard(Risk.UNKNOWN_NAMES, cause, sql, alternative, List.of())
+                .about("name", table, column)
+                .with(Hazard.Acceptable.UNTIL_MIGRATION);
     }
 
-    static Warning of(Hazard hazard, Set<String> cases) {
-        return new Warning(hazard.text(), Optional.of(hazard), cases);
+    /** Returns the warning with another hazard, if it has one. */
+    public Warning map(UnaryOperator<Hazard> change) {
+        return hazard.map(change).map(Warning::of).orElse(this);
     }
 
     /** Returns the same warning with a text before its cause. */
     Warning after(String start) {
-        return hazard.map(one -> of(one.risk(), start + one.cause(), one.sql(), one.alternative()))
-                .orElseGet(() -> new Warning(start + text));
+        return hazard.isPresent() ? map(one -> one.withCause(start + one.cause())) : new Warning(start + text);
     }
 
     /** Returns the warning as one that follows from stored tables. Nothing ends it until the source is read again. */
     public Warning asLastSeen() {
-        return hazard.map(one -> of(
-                        new Hazard(
-                                one.risk(),
-                                one.cause()
-                                        + ". That follows from the tables as the source has last seen them, because Postgres cannot be asked now",
-                                one.sql(),
-                                one.advice(),
-                                List.of()),
-                        cases))
-                .orElse(this);
+        return map(
+                one -> one.withoutStep()
+                        .withCause(
+                                one.cause() + (one.cause().endsWith("?") ? "" : ".")
+                                        + " That follows from the tables as the source has last seen them, because Postgres cannot be asked now"));
     }
 
-    /** Returns the hazards that are not accepted, and that a reader did not run before. */
-    public static List<Hazard> refused(List<Warning> warnings, Set<Risk> accepted, List<Warning> before) {
-        Set<String> known = before.stream().flatMap(one -> one.cases.stream()).collect(Collectors.toSet());
-        return warnings.stream()
-                .filter(one -> !known.containsAll(one.cases))
-                .flatMap(one -> one.hazard.stream())
-                .filter(hazard -> !accepted.contains(hazard.risk()))
-                .toList();
+    public static List<Hazard> hazards(List<Warning> warnings) {
+        return warnings.stream().flatMap(warning -> warning.hazard.stream()).toList();
     }
 
     public static List<String> texts(List<Warning> warnings) {

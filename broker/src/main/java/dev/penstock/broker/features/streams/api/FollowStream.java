@@ -85,7 +85,7 @@ public final class FollowStream {
             Optional<String> token,
 
             @Doc(
-                    "The risks to run on purpose, with commas between them. They are otherwise refused, unless the request continues after an offset.")
+                    "The limitations to accept, with commas between them. The request is otherwise refused for them, unless it continues after an offset.")
             Optional<String> accept,
 
             @JsonUnwrapped StartMembers start) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Looks;
@@ -93,7 +94,7 @@ public final class LeaderWarnings {
             if (answer.has("refusal")) {
                 throw HttpFailure.invalid(answer.path("refusal").asText());
             }
-            refuseRisks(answer);
+            refuseRisks(answer, stream, accepted);
             return new Answer(
                     texts(answer, "warnings"),
                     answer.path("table_version").asInt(TableVersion.NONE),
@@ -105,15 +106,18 @@ public final class LeaderWarnings {
     CompletableFuture<Void> ofLiveStream(String stream, EventFilter filter, Transform transform, List<Risk> accepted) {
         return filter.where().isEmpty() && !transform.isShaped()
                 ? CompletableFuture.completedFuture(null)
-                : ask(stream, filter, transform, accepted, false).thenAccept(LeaderWarnings::refuseRisks);
+                : ask(stream, filter, transform, accepted, false).thenAccept(answer -> refuseRisks(answer, stream, accepted));
     }
 
-    private static void refuseRisks(JsonNode answer) {
+    private static void refuseRisks(JsonNode answer, String stream, List<Risk> accepted) {
         if (answer.has("risks")) {
-            throw Refused.of(answer.path("risks")
-                    .valueStream()
-                    .map(risk -> RecordReader.readPart(RefusedRisk.class, risk).hazard())
-                    .toList());
+            throw Acceptance.ofCreation(accepted)
+                    .refusal(answer.path("risks")
+                            .valueStream()
+                            .map(risk -> RecordReader.readPart(RefusedRisk.class, risk)
+                                    .hazard(risk.path("options").asText())
+                                    .in(stream))
+                            .toList());
         }
     }
 
@@ -219,8 +223,11 @@ public final class LeaderWarnings {
         ArrayNode warnings = answer.putArray("warnings");
         List<Warning> found = check.warnings(filter, transform, stream);
         Warning.texts(found).forEach(warnings::add);
-        for (Hazard hazard : Warning.refused(found, AcceptedRisks.named(texts(request, "accept")), List.of())) {
-            answer.withArrayProperty("risks").add(RecordWriter.tree(RefusedRisk.of(hazard)));
+        Acceptance acceptance = Acceptance.ofCreation(AcceptedRisks.named(texts(request, "accept")));
+        for (Hazard hazard : acceptance.refused(Warning.hazards(found), List.of())) {
+            answer.withArrayProperty("risks")
+                    .add(RecordWriter.tree(RefusedRisk.of(hazard))
+                            .put("options", hazard.fix().options()));
         }
         names.refusal(TransformNames.Doubt.MISTYPED).ifPresent(refusal -> answer.put("refusal", refusal));
         return answer;

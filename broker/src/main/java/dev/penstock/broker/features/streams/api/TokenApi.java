@@ -68,7 +68,7 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
             @Default("true")
             boolean hideUnmatched,
 
-            @Doc("The risks to run on purpose, which are otherwise refused.") @JsonInclude(NON_EMPTY)
+            @Doc("The limitations to accept, for which the token is otherwise refused.") @JsonInclude(NON_EMPTY)
             List<Risk> accept) {}
 
     record IssuedToken(

@@ -106,4 +106,17 @@ class SinkHazardsTest {
                         .status())
                 .isEqualTo(200);
     }
+
+    @Test
+    void shouldNotTakeTheAcceptanceOfTwoTablesForAThird() throws IOException {
+        assertCreation(
+                SEARCH + ",'index':'all','accept':['shared_target'],'filter':{'tables':['public.a','public.b']}", "");
+        String three = "{'filter':{'tables':['public.a','public.b','public.c']}";
+
+        assertThat(call("PATCH", "/v1/sinks/s", "{'index':'other'}").status()).isEqualTo(200);
+        assertThat(call("PATCH", "/v1/sinks/s", three + "}").text()).contains("RISK_NOT_ACCEPTED");
+        assertThat(call("PATCH", "/v1/sinks/s", three + ",'accept':['shared_target']}")
+                        .status())
+                .isEqualTo(200);
+    }
 }

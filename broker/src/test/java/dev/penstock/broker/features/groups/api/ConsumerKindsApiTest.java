@@ -175,7 +175,7 @@ class ConsumerKindsApiTest {
             case REPLAY -> throw new IllegalArgumentException("this node has no task for replays");
             case END -> call("POST", group + "/seek", "{'to':'earliest','until':'latest'}");
             case FILTER -> call("PATCH", group, "{'filter':{'tables':['public.orders']}}");
-            case ROWS -> call("PATCH", group, "{'mode':'rows','accept':['missed_events']}");
+            case ROWS -> call("PATCH", group, "{'mode':'rows'}");
             case DELAY -> call("PATCH", group, "{'delay':'5s'}");
             case DEAD_LETTERS -> call("PATCH", group, "{'max_deliveries':3}");
             case TRIM -> call("PATCH", group, "{'retention':'trim'}");

@@ -117,9 +117,8 @@ class GroupsApiTest extends OnTestNode {
 
     @Test
     void shouldOrderTheVersionsOfRows() throws IOException {
-        String copy = "{\"name\":\"copy\",\"mode\":\"rows\",\"accept\":[\"missed_events\"]}";
-        String unordered =
-                "{\"name\":\"old-copy\",\"accept\":[\"missed_events\"],\"mode\":\"rows\",\"ordering\":\"none\"}";
+        String copy = "{\"name\":\"copy\",\"mode\":\"rows\"}";
+        String unordered = "{\"name\":\"old-copy\",\"mode\":\"rows\",\"ordering\":\"none\"}";
 
         assertThat(post("/v1/groups", copy).text()).contains("\"ordering\":\"key\"");
         assertThat(post("/v1/groups", copy).status()).isEqualTo(200);
@@ -421,9 +420,7 @@ class GroupsApiTest extends OnTestNode {
 
     @Test
     void shouldChangeModeRetentionAndDelay() throws IOException {
-        assertThat(post(
-                                "/v1/groups",
-                                "{\"name\":\"w\",\"accept\":[\"missed_events\"],\"mode\":\"rows\",\"retention\":\"hold\",\"delay\":\"5s\"}")
+        assertThat(post("/v1/groups", "{\"name\":\"w\",\"mode\":\"rows\",\"retention\":\"hold\",\"delay\":\"5s\"}")
                         .text())
                 .contains("\"delay\":\"5s\"");
         assertThat(patch("{\"delay\":0}").text()).doesNotContain("\"delay\":");

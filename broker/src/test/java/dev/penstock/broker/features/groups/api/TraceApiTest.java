@@ -51,7 +51,7 @@ class TraceApiTest extends OnTestNode {
             value = {
                 "\"filter\":{\"tables\":[\"public.customers\"]}; 0; table; the table public.orders; ``",
                 "\"filter\":{\"actions\":[\"update\",\"delete\"]}; 0; action; selects update, delete, but the action is insert; ``",
-                "\"mode\":\"rows\",\"accept\":[\"missed_events\"]; 1; mode; no deletes; ``",
+                "\"mode\":\"rows\"; 1; mode; no deletes; ``",
                 "\"filter\":{\"where\":\"record.id > 1 && (record.id == 7 || record.id == 8) && true\"}; 0; where; is false; (record.id == 7 || record.id == 8)",
                 "\"filter\":{\"where\":\" record.id == 1 || record.id == 2 && true\"}; 0; where; is false; record.id == 1 || record.id == 2 && true",
                 "\"filter\":{\"where\":\"record.note > 1 && not (record.id > 1 and true)\"}; 0; where; is false; not (record.id > 1 and true)",

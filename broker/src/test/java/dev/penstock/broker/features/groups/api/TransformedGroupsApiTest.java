@@ -86,7 +86,7 @@ class TransformedGroupsApiTest extends OnTestNode {
             create(name, HIDING + ",'max_deliveries':1");
         }
         create("plain", "'mode':'changes'");
-        create("rows", HIDING + ",'mode':'rows','accept':['missed_events']");
+        create("rows", HIDING + ",'mode':'rows'");
         users.insert(1, "visible", "secret 1").update(row(1, "visible", "secret 1"), row(1, "visible", "secret 2"));
         users.update(2, "visible", RowChanges.UNCHANGED).delete(row(1, "visible", "secret 2"));
         changes.table("orders", Relation.Identity.DEFAULT).insert(1, "new", "of another table");

@@ -79,7 +79,7 @@ class ExclusiveBackfillApiTest extends OnTestNode {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", ",'ordering':'key'", ",'mode':'rows','accept':['missed_events']"})
+    @ValueSource(strings = {"", ",'ordering':'key'", ",'mode':'rows'"})
     void shouldGiveTheRowsToNoOtherGroupAndLetThemSupersedeNothingThere(String settings) throws IOException {
         post(201, "/v1/groups", "{'name':'mine','filter':{'actions':['read']}" + settings + "}");
         post(201, "/v1/groups", "{'name':'other'" + settings + "}");

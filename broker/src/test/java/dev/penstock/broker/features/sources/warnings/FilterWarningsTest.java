@@ -2,6 +2,8 @@ package dev.penstock.broker.features.sources.warnings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.expressions.formats.Format;
@@ -17,7 +19,6 @@ import dev.penstock.storage.model.PublicationFacts.Table;
 import dev.penstock.storage.model.PublicationFacts.Unpublished;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -169,6 +170,13 @@ class FilterWarningsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             public.ordres   | ``                 | ``                      | unknown_names
+            public.Orders   | ``                 | ``                      | unknown_names
+            public.order    | ``                 | ``                      | unknown_names
+            pubilc.orders   | ``                 | ``                      | unknown_names
+            public.bills    | ``                 | ``                      | unknown_names
+            public.offers   | ``                 | ``                      | ``
+            public.borders  | ``                 | ``                      | ``
+            archive.orders  | ``                 | ``                      | ``
             public.notes    | ``                 | ``                      | unknown_names
             public.payments | ``                 | ``                      | ``
             tenant_3.bills  | ``                 | ``                      | ``
@@ -187,9 +195,54 @@ class FilterWarningsTest {
         List<Warning> found =
                 FilterWarnings.of(config, GroupFilter.compile(filter), Transform.NONE, Map.of(), PUBLISHED);
 
-        assertThat(Warning.refused(found, Set.of(), List.of()))
-                .map(hazard -> hazard.risk().word())
-                .isEqualTo(words(risks));
+        assertThat(Warning.hazards(found)).map(hazard -> hazard.risk().word()).isEqualTo(words(risks));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            public.orders | ``            | record.status == 'paid'                         | YES             | --action insert,update
+            public.orders | insert delete read | record.status == 'paid'                    | YES             | --action insert,read
+            public.orders | ``            | action == 'insert' or has(changes.status)       | YES             | ``
+            public.users  | insert update | has(changes.name)                               | YES             | --action update
+            public.orders | ``            | record.status == 'paid' and has(changes.status) | NO              | ``
+            public.orders | delete        | record.status == 'paid'                         | NO              | ``
+            public.users  | truncate      | ``                                              | NO              | ``
+            public.users  | insert        | action == 'update'                              | NO              | ``
+            public.users  | ``            | "name" != 'a'                                   | NO              | ``
+            public.users  | ``            | record.nmae == 'a' or record.id == 1            | UNTIL_MIGRATION | --where "record.name == 'a' or record.id == 1"
+            public.users public.ordres | `` | ``                                            | UNTIL_MIGRATION | --table public.users --table public.orders
+            """)
+    void shouldSayWhatCanBeAcceptedAndWhichOptionsHelp(
+            String tables, String actions, String where, Hazard.Acceptable acceptable, String options) {
+        EventFilter filter = new EventFilter(words(tables), words(actions), where);
+        GroupConfig config = new GroupConfig.Builder().filter(filter).build();
+
+        List<Hazard> found = Warning.hazards(
+                FilterWarnings.of(config, GroupFilter.compile(filter), Transform.NONE, Map.of(), PUBLISHED));
+
+        assertThat(found).singleElement().satisfies(hazard -> {
+            assertThat(hazard.acceptable()).isEqualTo(acceptable);
+            assertThat(hazard.fix().options()).isEqualTo(options);
+        });
+        assertThat(Refused.of(found).getMessage().contains("--accept")).isEqualTo(acceptable == Hazard.Acceptable.YES);
+    }
+
+    /** Their digests are stored. */
+    @Test
+    void shouldKeepTheIdsOfCauses() {
+        EventFilter filter = new EventFilter(
+                words("public.orders tenant_*.bills"),
+                List.of(),
+                "record.status == 'a' or record.total > 1 or has(changes.status)");
+        GroupConfig config = new GroupConfig.Builder().filter(filter).build();
+
+        assertThat(Warning.hazards(
+                        FilterWarnings.of(config, GroupFilter.compile(filter), Transform.NONE, Map.of(), PUBLISHED)))
+                .flatMap(Hazard::ids)
+                .containsExactlyInAnyOrder(
+                        new Hazard.Id("old value", "public.orders", "status"),
+                        new Hazard.Id("dropped deletes", "public.orders", ""),
+                        new Hazard.Id("dropped deletes", "tenant_*.bills", ""));
     }
 
     @Test
@@ -234,15 +287,13 @@ class FilterWarningsTest {
     }
 
     @Test
-    void shouldWarnOfKeyColumnsAndTheModeRows() {
+    void shouldWarnOfKeyColumnsButNotOfTheModeRows() {
         GroupConfig.Builder byStatus =
                 new GroupConfig.Builder().keyColumns(new TreeMap<>(Map.of("public.orders", List.of("status"))));
 
         assertThat(Warning.tables(ofGroup(byStatus, Format.NATIVE))).containsExactly("public.orders");
         assertThat(Warning.texts(ofGroup(new GroupConfig.Builder().mode(GroupConfig.Mode.ROWS), Format.ROW)))
-                .singleElement()
-                .asString()
-                .contains("no deletes");
+                .isEmpty();
     }
 
     private static List<Warning> ofGroup(GroupConfig.Builder group, MessageShape shape) {

@@ -80,7 +80,7 @@ class RefusedReadersIT {
                 .at("/risks/0");
 
         assertThat(risk.path("risk").asText()).isEqualTo("missing_old_values");
-        assertThat(risk.path("alternative").asText()).contains("insert,update,read");
+        assertThat(risk.path("fix").asText()).endsWith("the actions insert,update");
         assertThat(List.of(
                         send(400, "POST", "/v1/webhooks", "{'name':'hook','url':'http://127.0.0.1:1/'," + filter + "}"),
                         send(400, "POST", "/v1/streams/main/tokens", "{" + filter + "}"),
@@ -251,13 +251,19 @@ class RefusedReadersIT {
 
     @Test
     void shouldNotExcludeAColumnThatAConsumerReads() throws Exception {
-        send(201, "POST", "/v1/groups", "{'name':'reads','accept':['missing_old_values']," + ofTenant("people") + "}");
+        send(
+                201,
+                "POST",
+                "/v1/groups",
+                "{'name':'reads','accept':['missing_old_values','unknown_names']," + ofTenant("people") + "}");
 
         JsonNode refusal =
                 send(400, "POST", "/v1/sources/main/exclude-columns", "{'table':'public.people','columns':['tenant']}");
 
         assertThat(refusal.at("/risks/0/cause").asText()).contains("reads reads public.people.tenant");
-        assertThat(refusal.path("detail").asText()).contains("update reads --accept missing_old_values,unknown_names");
+        assertThat(refusal.path("detail").asText())
+                .startsWith("Change the consumer reads first")
+                .doesNotContain("--accept");
     }
 
     @ParameterizedTest
@@ -277,7 +283,7 @@ class RefusedReadersIT {
     void shouldRefuseALiteralThatIsNoValueOfItsColumn(String where, String cause) throws Exception {
         JsonNode refusal = send(400, "POST", "/v1/groups", typed("misfit", where));
 
-        assertThat(refusal.at("/risks/0/cause").asText()).contains(cause);
+        assertThat(refusal.path("detail").asText()).contains(cause);
     }
 
     @Test

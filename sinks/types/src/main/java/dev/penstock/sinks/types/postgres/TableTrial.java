@@ -127,14 +127,14 @@ final class TableTrial {
                     Risk.UNKNOWN_NAMES,
                     "Postgres does not publish the generated columns that the copy has as plain ones, so these would stay empty: "
                             + Warnings.listed(uncomputed),
-                    "Make them generated at the destination too, or drop them there"));
+                    "Make the columns generated at the destination too, or drop them there"));
         }
         if (!merged.isEmpty()) {
             all.add(Hazard.of(
                     Risk.SHARED_TARGET,
                     "tables of several schemas get one copy, where rows with the same key replace each other: "
                             + Warnings.listed(merged),
-                    "Select one of them, or use metadata.schema in target_table"));
+                    "Select only one table of each name, or use metadata.schema in target_table"));
         }
         return all;
     }

@@ -7,6 +7,7 @@ import dev.penstock.expressions.ValueExpression;
 import dev.penstock.storage.model.TablePattern;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the copies in which the rows of two tables get one place. It judges by the filter, which also selects later tables. Pure. */
 public final class SharedTargets {
@@ -37,10 +38,13 @@ public final class SharedTargets {
             return List.of();
         }
         return List.of(Hazard.of(
-                Risk.SHARED_TARGET,
-                "the setting " + target.name()
-                        + " gives several tables one place, where rows with the same key replace each other",
-                "Name one table in the filter, or use " + lacking + " in that setting"));
+                        Risk.SHARED_TARGET,
+                        "the setting " + target.name()
+                                + " gives several tables one place, where rows with the same key replace each other",
+                        "Name one table in the filter, or use " + lacking + " in the setting " + target.name())
+                .about((tables.isEmpty() ? Stream.of("*.*") : tables.stream().map(TablePattern::text))
+                        .map(table -> new Hazard.Id("place", table, ""))
+                        .toList()));
     }
 
     /** Returns whether tables of different schemas can have one name. */
