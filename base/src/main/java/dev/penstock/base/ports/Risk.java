@@ -10,7 +10,7 @@ public enum Risk {
     MISSING_OLD_VALUES,
     /** The reader cannot do without a large value that an update lacks. */
     MISSING_LARGE_VALUES,
-    /** A backfill that names no consumer sends the existing rows to several. */
+    /** A backfill or a resync names everybody: all consumers, also later ones, and the readers of the stream. No refusal offers it. */
     SHARED_BACKFILL,
     /** It names a table, a column or a label of an enum that is misspelt or not published. */
     UNKNOWN_NAMES,

@@ -90,7 +90,7 @@ public final class GroupSettings {
     /** It has no default value, because a consumer from before this setting has none, and gets all old values. */
     public static final Setting<Boolean> HIDE_UNMATCHED = Setting.tagged(
                     56,
-                    Feature.SOURCE_DEFINITIONS,
+                    Feature.HIDDEN_OLD_VALUES,
                     "hide_unmatched",
                     ValueType.flag(),
                     "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true.")

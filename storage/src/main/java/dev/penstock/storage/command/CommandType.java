@@ -322,8 +322,7 @@ public enum CommandType {
             in -> new Command.ChangeDefinition(
                     in.text(), SourceDefinitionCodec.read(in), SourceDefinitionCodec.read(in))),
     ORDER_GROUP(
-            102,
-            Feature.SOURCE_DEFINITIONS,
+            102, Feature.ORDER_SWITCH,
             GroupCommand.OrderGroup.class,
             GroupCodec::writeOrder,
             GroupCodec::readOrder),

@@ -123,7 +123,7 @@ final class QueueClaims {
 
     /** Before a queue is deleted, other streams of its database forget the messages that it has had, so that no later queue gets them again. */
     void forgetReceived(ApplyContext entry, Group queue) {
-        if (!state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+        if (!state.counters().supports(Feature.SHARED_DATABASES)) {
             return;
         }
         long readMicros = BatchMetadata.last(entry.tx, queue.streamId)

@@ -46,7 +46,7 @@ public final class UnclaimedTable {
     /** Returns the oldest of the messages that the stream still has, and that a new queue can get. */
     public static Optional<UnclaimedMessages> oldestKept(
             KeyReader reader, StreamState stream, Predicate<String> isNameOfGroup) {
-        boolean releasesReceived = Feature.SOURCE_DEFINITIONS.isIn(
+        boolean releasesReceived = Feature.SHARED_DATABASES.isIn(
                 MetaTable.counters(MetaTable.storedCounters(reader)).featureLevel());
         return all(reader, stream.id()).stream()
                 .filter(messages -> messages.lastOffset() >= stream.earliest() && messages.canBeClaimed(isNameOfGroup))

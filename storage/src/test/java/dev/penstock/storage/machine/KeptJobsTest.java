@@ -125,7 +125,7 @@ class KeptJobsTest {
 
     /** Adds a source whose stream gets the queues, and has the number 2. */
     private void addSource(String database) {
-        f.apply(new Command.RaiseFeatureLevel(Feature.SOURCE_DEFINITIONS.level()));
+        f.apply(new Command.RaiseFeatureLevel(Feature.SHARED_DATABASES.level()));
         f.apply(new Command.SourceIntent("other", database, "other", "pub"));
         f.apply(new Command.SourceReady(2, "7:99", 1, new Lsn(5)));
         f.apply(new GroupCommand.CreateGroup(

@@ -42,7 +42,7 @@ public final class HidingDefaults {
      */
     public static TaggedFields of(Optional<GroupConfig> before, GroupConfig wanted, FeatureSupport cluster) {
         TaggedFields change = TaggedFields.NONE;
-        if (cluster.supports(Feature.SOURCE_DEFINITIONS) && leavesOldValuesOpen(wanted) && before.filter(HidingDefaults::leavesOldValuesOpen).isEmpty()) {
+        if (cluster.supports(Feature.HIDDEN_OLD_VALUES) && leavesOldValuesOpen(wanted) && before.filter(HidingDefaults::leavesOldValuesOpen).isEmpty()) {
             change = change.with(GroupSettings.HIDE_UNMATCHED.tag(), bytes(BooleanNode.TRUE));
         }
         if (leavesContextOpen(wanted)

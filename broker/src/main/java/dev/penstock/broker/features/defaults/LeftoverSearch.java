@@ -86,7 +86,7 @@ public record LeftoverSearch(AppliedState state, ClusterSources sources, ReaderA
 
     /** Returns none until the upgrade is finalized, because no choice can be stored before, and a rolling upgrade waits for a cluster that is well. */
     public List<Leftover> in(MachineView view) {
-        return view.supports(Feature.SOURCE_DEFINITIONS)
+        return view.supports(Feature.CHOSEN_DEFAULTS)
                 ? Stream.concat(
                                 view.sources().stream()
                                         .filter(source -> OldSources.has(state, view, source.streamId()))

@@ -48,7 +48,7 @@ public final class OrderingChange {
         OrderSwitch.obstacle(view, group.name()).ifPresent(obstacle -> {
             throw fixed(obstacle);
         });
-        if (!view.supports(Feature.SOURCE_DEFINITIONS)) {
+        if (!view.supports(Feature.ORDER_SWITCH)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "the order can be switched on only when the upgrade of the cluster is finished; run `penstock cluster finalize-upgrade`");

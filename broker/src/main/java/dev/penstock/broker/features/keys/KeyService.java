@@ -156,7 +156,7 @@ public final class KeyService {
     /** Returns the former secrets with the present one. During an upgrade there are none, because an older node would take them for a part of the secret. */
     private FormerSecrets replacing(ApiKeyState key, By by) {
         return open(key.id(), key.secret())
-                .filter(present -> state.supports(Feature.SOURCE_DEFINITIONS))
+                .filter(present -> state.supports(Feature.SEALED_FIELDS))
                 .map(present -> former(key).plus(SECRET, present.secret(), by))
                 .orElse(FormerSecrets.NONE);
     }

@@ -61,7 +61,7 @@ public record AcceptedCausesTask(ReaderAdmission admission) implements RepeatedP
     }
 
     private static Stream<GroupState> waiting(MachineView view) {
-        return view.supports(Feature.SOURCE_DEFINITIONS)
+        return view.supports(Feature.ACCEPTED_CAUSES)
                 ? view.groups().stream()
                         .filter(group -> AcceptedCauses.areMissing(group.config())
                                 && ConsumerKind.ofConfig(group.config()).can(Ability.FILTER))

@@ -20,6 +20,6 @@ public final class OldSources {
 
     /** Returns whether a consumer or a timer of this stream must record that a former default is its user's choice, and can. */
     public static boolean recordsChoices(AppliedState state, MachineView view, int streamId) {
-        return view.supports(Feature.SOURCE_DEFINITIONS) && has(state, view, streamId);
+        return view.supports(Feature.CHOSEN_DEFAULTS) && has(state, view, streamId);
     }
 }

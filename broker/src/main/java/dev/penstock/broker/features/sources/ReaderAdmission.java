@@ -95,7 +95,7 @@ public final class ReaderAdmission {
     }
 
     private TaggedFields causes(String source, GroupConfig stored, Acceptance acceptance, List<Hazard> found) {
-        return cluster.supports(Feature.SOURCE_DEFINITIONS)
+        return cluster.supports(Feature.ACCEPTED_CAUSES)
                         && ConsumerKind.ofConfig(stored).can(Ability.FILTER)
                 ? AcceptedCauses.of(stored)
                         .after(acceptance, found, check.knowsTables(source), table -> check.namesOf(table, source))

@@ -30,7 +30,7 @@ class SealedUrlsTest {
     private static final String HOOK = "https://example.com/token-1?code=token-2";
     private static final String INDEX = "https://example.com/token-3";
 
-    private final LocalLog log = new LocalLog(new Machine(LocalLog.emptyStore(Feature.SOURCE_DEFINITIONS.level() - 1)));
+    private final LocalLog log = new LocalLog(new Machine(LocalLog.emptyStore(Feature.SEALED_FIELDS.level() - 1)));
     private final SteppedGroups groups = new SteppedGroups(log, new BatchCache(1 << 20), 1_000, () -> 0);
     private final ServedSinks served = withKey(ServedSinks.MASTER_KEY);
     private final SinkType type = served.service.destinations().type("meilisearch");
@@ -69,7 +69,7 @@ class SealedUrlsTest {
     }
 
     private void finishUpgrade() {
-        log.submit(List.of(new Command.RaiseFeatureLevel(Feature.SOURCE_DEFINITIONS.level())))
+        log.submit(List.of(new Command.RaiseFeatureLevel(Feature.SEALED_FIELDS.level())))
                 .join();
     }
 

@@ -180,7 +180,7 @@ public record ConsumerResources(
         } else if (change.sets("ordering")) {
             checkName(group, ordered, checks);
             checks.require(
-                    inView(view -> view.supports(Feature.SOURCE_DEFINITIONS)),
+                    inView(view -> view.supports(Feature.ORDER_SWITCH)),
                     "ordering",
                     "the order can be switched on only when the upgrade is finished; run `penstock cluster finalize-upgrade`");
         }

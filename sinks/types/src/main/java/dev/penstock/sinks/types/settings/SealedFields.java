@@ -37,7 +37,7 @@ public record SealedFields(SettingCodec codec, String sink, TaggedFields parts) 
 
     /** Returns false during an upgrade, because a leader of the release before would take the origin for the whole URL. */
     public static boolean canBeWritten(SettingCodec codec) {
-        return codec.supports(Feature.SOURCE_DEFINITIONS) && codec.masterKey().isPresent();
+        return codec.supports(Feature.SEALED_FIELDS) && codec.masterKey().isPresent();
     }
 
     public boolean hasUrl() {
