@@ -10,17 +10,19 @@ import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.broker.engine.planning.OrderSwitch;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.broker.engine.settings.HidingDefaults;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.features.defaults.FormerDefault.Advice;
 import dev.penstock.broker.features.defaults.LeftoverSearch.StoredConsumer;
 import dev.penstock.broker.features.defaults.LeftoverSearch.StoredSource;
+import dev.penstock.broker.features.destinations.SentTables;
 import dev.penstock.broker.features.documents.TimerSettings;
 import dev.penstock.broker.features.groups.Choice;
 import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.sinks.types.settings.MigrationField;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.storage.model.DocumentDefinition;
-import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
 import java.util.List;
@@ -80,7 +82,22 @@ public final class FormerDefaults {
                     GroupSettings.REMOVE_UNMATCHED.name(),
                     "keeps the rows that leave its filter",
                     one -> one.update("--remove-unmatched true", "--remove-unmatched false")
-                            .when(keepsUnmatchedRows(one))));
+                            .when(keepsUnmatchedRows(one))),
+            new FormerDefault<>(
+                    READERS,
+                    GroupSettings.HIDE_UNMATCHED.name(),
+                    "gets the old values of rows that its filter did not select",
+                    one -> one.update("--hide-unmatched true", "--hide-unmatched false")
+                            .when(showsUnmatchedRows(one))),
+            new FormerDefault<StoredConsumer>(
+                            READERS,
+                            GroupSettings.TRANSFORM.name(),
+                            "gets the context of transactions beside the columns that it includes",
+                            one -> one.update("--show-context false", "--show-context true")
+                                    .when(HidingDefaults.leavesContextOpen(one.config())))
+                    .decidedBy(wanted -> wanted.members()
+                            .path(GroupSettings.TRANSFORM.name())
+                            .has("context")));
 
     static final List<FormerDefault<StoredSource>> OF_SOURCES = List.of(
             new FormerDefault<>(
@@ -152,10 +169,8 @@ public final class FormerDefaults {
     }
 
     private static Optional<Advice> tables(StoredConsumer one) {
-        EventFilter filter = one.config().filter();
-        if (!filter.tables().isEmpty()
-                || filter.actions().equals(List.of("message"))
-                || !one.kind().can(Ability.FILTER)) {
+
+        if (!SentTables.areUnnamed(one.config().filter()) || !one.kind().can(Ability.FILTER)) {
             return Optional.empty();
         }
         List<String> tables = one.tablesOfSource();
@@ -163,6 +178,13 @@ public final class FormerDefaults {
                 ? "TABLE"
                 : tables.stream().map(Words::tableArgument).collect(Collectors.joining(" --table "));
         return Optional.of(one.update("--table " + list, "--table '*.*'"));
+    }
+
+    /** A copy stores no old values, unless its format or its body has them. */
+    private static boolean showsUnmatchedRows(StoredConsumer one) {
+        return HidingDefaults.leavesOldValuesOpen(one.config())
+                && (MigrationField.of(one.config()).isEmpty()
+                        || GroupSettings.transformOf(one.config()).isShaped());
     }
 
     /** A sink of 0.2.0 lacks the field which says that it keeps rows. */

@@ -8,9 +8,12 @@ import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.PastedCommands;
+import dev.penstock.broker.engine.planning.UnmatchedRows;
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.expressions.transforms.TransformJson;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
@@ -20,12 +23,15 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -168,6 +174,43 @@ class FormerDefaultsTest {
         assertThat(cluster.groups.state("jobs").config().queue().orElseThrow().retentionMillis()
                         == QueueConfig.NO_RETENTION)
                 .isEqualTo(maxDeliveries == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"To end, true", "To keep, false"})
+    void shouldNameAReaderThatSeesBesideItsFilterOrItsColumns(String words, boolean hides) throws IOException {
+        cluster.apply("""
+                groups:
+                  - {name: partner, stream: main, ordering: key, filter: {tables: [audit.log], actions: [insert], where: record.id == 1}}
+                """);
+        GroupState partner = cluster.groups.state("partner");
+        byte[] transform = "{\"include\":{\"audit.log\":[\"id\"]}}".getBytes(StandardCharsets.UTF_8);
+        submit(new GroupCommand.UpdateGroupWithParts(
+                new GroupCommand.UpdateGroup(
+                        partner.id(),
+                        partner.generation(),
+                        partner.planVersion(),
+                        new GroupChange.Builder()
+                                .build()
+                                .withSettings(TaggedFields.NONE.with(GroupConfig.TRANSFORM_TAG, transform))),
+                GroupParts.NONE));
+        finalizeUpgrade();
+        Supplier<List<String>> ofPartner = () -> warnings().stream()
+                .filter(one -> one.startsWith("The group partner"))
+                .toList();
+        assertThat(ofPartner.get()).hasSize(2);
+
+        ofPartner
+                .get()
+                .forEach(warning -> succeed(PastedCommands.after(words, warning).getFirst()));
+
+        assertThat(ofPartner.get()).isEmpty();
+        GroupConfig after = cluster.groups.state("partner").config();
+        assertThat(UnmatchedRows.areHidden(after)).isEqualTo(hides);
+        assertThat(TransformJson.write(GroupSettings.transformOf(after))
+                        .path("context")
+                        .asBoolean())
+                .isEqualTo(!hides);
     }
 
     @Test
