@@ -85,7 +85,10 @@ public record Acceptance(Set<Risk> before, Set<Risk> after, Set<Risk> named, boo
                     + ".";
         }
         return "To accept " + (refused.size() == 1 ? "this limitation" : "these limitations") + " instead, "
-                + (isOfFile ? inFile(risks) : Refused.accepting(Stream.concat(after.stream(), risks.stream())))
+                + (isOfFile
+                        ? inFile(risks)
+                        : "add --accept " + Risk.words(Stream.concat(after.stream(), risks.stream()))
+                                + " (in the API, 'accept')")
                 + ".";
     }
 

@@ -53,16 +53,6 @@ public final class Refused extends RuntimeException {
         this.hazards = List.copyOf(hazards);
     }
 
-    /** Refuses a request that stores no acceptance. {@link Acceptance} refuses the others. */
-    public static Refused of(List<Hazard> hazards) {
-        return of(
-                hazards, "To go on all the same, " + accepting(hazards.stream().map(Hazard::risk)) + ".");
-    }
-
-    static String accepting(Stream<Risk> risks) {
-        return "add --accept " + Risk.words(risks) + " (in the API, 'accept')";
-    }
-
     /** @param last the line after those of the hazards */
     public static Refused of(List<Hazard> hazards, String last) {
         return of(hazards, /* showsOptions= */ true, last);

@@ -269,7 +269,8 @@ class ResourceCommandsTest {
 
     @Test
     void shouldNotBringBackASigningSecretThatWasRotatedAway() throws IOException {
-        String file = "webhooks: [{name: h, url: 'http://127.0.0.1:1/hook', secret: {env: HOOK}}]";
+        String file =
+                "webhooks: [{name: h, url: 'http://127.0.0.1:1/hook', filter: {tables: [audit.log]}, secret: {env: HOOK}}]";
         cluster.environment.put("HOOK", "whsec_" + "1".repeat(32));
         cluster.apply(file);
 
@@ -290,8 +291,8 @@ class ResourceCommandsTest {
     @Test
     void shouldLetAFileUndoOnlyItsOwnChangeOfAHeaderOrAPassword() throws IOException {
         String file = """
-                webhooks: [{name: h, url: 'http://127.0.0.1:1/', headers: {authorization: {env: APP}}}]
-                sinks: [{name: s, type: meilisearch, mirror: true, endpoint: 'http://127.0.0.1:1', api_key: {env: APP}}]
+                webhooks: [{name: h, url: 'http://127.0.0.1:1/', filter: {tables: [audit.log]}, headers: {authorization: {env: APP}}}]
+                sinks: [{name: s, type: meilisearch, mirror: true, filter: {tables: [audit.log]}, endpoint: 'http://127.0.0.1:1', api_key: {env: APP}}]
                 """;
         for (String suffix : List.of("", "-2", "-3", "")) {
             cluster.environment.put("APP", SECRET + suffix);

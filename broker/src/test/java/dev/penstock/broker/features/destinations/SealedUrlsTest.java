@@ -125,7 +125,7 @@ class SealedUrlsTest {
         assertThat(idOf("index").server()).isNotEqualTo(first.server());
         change(served, "endpoint", INDEX);
         assertThat(idOf("index")).isEqualTo(first);
-        change(served, "index", "'v2_' + metadata.table");
+        change(served, "index", "'v2_' + metadata.schema + metadata.table");
         assertThat(idOf("index"))
                 .isNotEqualTo(first)
                 .extracting(DestinationId::server)

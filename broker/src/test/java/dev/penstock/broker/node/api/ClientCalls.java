@@ -40,6 +40,9 @@ final class ClientCalls {
     /** Only a group takes these options, and the same class describes webhooks and sinks. */
     private static final Set<String> ONLY_OF_GROUPS = Set.of("forPulse", "visibleAfter", "until");
 
+    /** Only a queue that exists takes it, because these clients create no queues. */
+    private static final String ONLY_OF_QUEUES = "keepingMessagesFor";
+
     private final List<Sent> sent = new CopyOnWriteArrayList<>();
     private final Set<Class<?>> visited = new HashSet<>();
     private volatile Method caller;
@@ -134,8 +137,9 @@ final class ClientCalls {
     private Object withOptions(Object plain) throws ReflectiveOperationException {
         Object all = plain;
         for (Method option : methods(plain.getClass())) {
-            boolean fits =
-                    caller.getDeclaringClass() == PenstockClient.class || !ONLY_OF_GROUPS.contains(option.getName());
+            boolean fits = option.getName().equals(ONLY_OF_QUEUES)
+                    ? caller.getName().equals("updateGroup")
+                    : caller.getDeclaringClass() == PenstockClient.class || !ONLY_OF_GROUPS.contains(option.getName());
             if (fits && option.getReturnType() == plain.getClass() && !Modifier.isStatic(option.getModifiers())) {
                 all = Objects.requireNonNullElse(call(option, all), all);
             }

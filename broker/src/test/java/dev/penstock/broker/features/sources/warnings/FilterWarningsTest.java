@@ -2,8 +2,8 @@ package dev.penstock.broker.features.sources.warnings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.Hazard;
-import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.expressions.formats.Format;
@@ -224,7 +224,8 @@ class FilterWarningsTest {
             assertThat(hazard.acceptable()).isEqualTo(acceptable);
             assertThat(hazard.fix().options()).isEqualTo(options);
         });
-        assertThat(Refused.of(found).getMessage().contains("--accept")).isEqualTo(acceptable == Hazard.Acceptable.YES);
+        assertThat(Acceptance.ofCreation(List.of()).refusal(found).getMessage().contains("--accept"))
+                .isEqualTo(acceptable == Hazard.Acceptable.YES);
     }
 
     /** Their digests are stored. */
