@@ -190,7 +190,7 @@ paths:
       operationId: previewBackfill
       tags:
       - sources
-      summary: "Show which tables a backfill would copy, and who would get their rows."
+      summary: "Show which tables a backfill would copy, and which consumers select their rows."
       security:
       - bearer:
         - admin
@@ -265,7 +265,7 @@ paths:
       tags:
       - groups
       summary: Change the given settings.
-      description: "A new filter or mode applies from `scan` on. `stream`, `ordering` and `key_columns` cannot be changed. A `transform` keeps the parts that the request does not name, and `{}` removes all. An empty `dead_letter_group` removes it."
+      description: "A new filter or mode applies from `scan` on. `stream` and `key_columns` cannot be changed. A `transform` keeps the parts that the request does not name, and `{}` removes all. An empty `dead_letter_group` removes it."
       security:
       - bearer:
         - admin
@@ -996,7 +996,7 @@ paths:
         required: false
       - name: events
         in: query
-        description: "Includes the events, up to 4 MiB in all. The default is `false`."
+        description: "Includes the events, up to 4 MiB in all. Only the scope `admin` gets those that the filter does not select, or on which it fails. The default is `false`."
         schema:
           type: boolean
         required: false
@@ -1525,7 +1525,7 @@ paths:
         required: false
       - name: accept
         in: query
-        description: "The risks to run on purpose, with commas between them. They are otherwise refused, unless the request continues after an offset."
+        description: "The limitations to accept, with commas between them. The request is otherwise refused for them, unless it continues after an offset."
         schema:
           type: string
         required: false
@@ -3512,8 +3512,8 @@ paths:
       operationId: resyncSource
       tags:
       - sources
-      summary: "Accept a gap, and copy all rows of all tables into the stream again."
-      description: "A backfill that is running starts again. If more than 1,000 would run, the gap is accepted, no backfill starts, and the response is 409 `BACKFILL_EXISTS`: start those of the tables that matter. If several consumers take existing rows, the request must accept `shared_backfill`."
+      summary: "Accept a gap, and send all rows again to the sinks that keep a copy, and to the consumers in `groups`."
+      description: "If nobody would get them, the request is refused and the gap stays. A backfill that one of them has starts again. If more than 1,000 would run, the gap is accepted, no backfill starts, and the response is 409 `BACKFILL_EXISTS`: start those of the tables that matter."
       security:
       - bearer:
         - admin
@@ -3541,13 +3541,13 @@ paths:
               schema:
                 $ref: "#/components/schemas/AcceptedGap"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "404":
-          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP.UNKNOWN_STREAM"
         "409":
           $ref: "#/components/responses/Problem.SOURCE_CONFLICT.BACKFILL_EXISTS"
         "503":
@@ -4214,7 +4214,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Backfill"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -7632,6 +7632,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    Problem.UNKNOWN_GROUP.UNKNOWN_STREAM:
+      description: No such group (`UNKNOWN_GROUP`). No such stream (`UNKNOWN_STREAM`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT.BACKFILL_EXISTS:
       description: The state of the source does not allow this (`SOURCE_CONFLICT`). Another backfill prevents this (`BACKFILL_EXISTS`).
       content:
@@ -7640,12 +7646,6 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT.MASTER_KEY:
       description: The state of the source does not allow this (`SOURCE_CONFLICT`). The master key is missing or not the same on all nodes (`MASTER_KEY`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem.UNKNOWN_GROUP.UNKNOWN_STREAM:
-      description: No such group (`UNKNOWN_GROUP`). No such stream (`UNKNOWN_STREAM`).
       content:
         application/problem+json:
           schema:
@@ -7823,6 +7823,8 @@ components:
             type: integer
             format: int64
           description: The numbers of the backfills that a resync has started.
+        recipients:
+          $ref: "#/components/schemas/BackfillRecipients"
       required:
       - epoch
       - from_lsn
@@ -8098,6 +8100,25 @@ components:
         prune:
           type: boolean
           description: Deletes the resources that the document does not have. The default is `false`.
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - shared_backfill
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+            - hidden_action
+            - key_spelling
+            - unanswered_tables
+          description: Accepts the new causes of these limitations for the resources that change and have the word in their `accept` already.
         allow_replace:
           type: boolean
           description: Allows changes by which a group loses its position. The default is `false`.
@@ -8365,7 +8386,7 @@ components:
           items:
             type: object
             additionalProperties: true
-          description: "Only when a pattern or several partitions are started: the backfill of each table. The other members describe the first."
+          description: "Only for a pattern, several partitions or several copies: each backfill. The other members describe the first."
         withheld:
           type: array
           items:
@@ -8399,7 +8420,7 @@ components:
       - recipients
     BackfillRecipients:
       type: object
-      description: "The groups and webhooks whose filters can select the rows. It is empty for the backfill of a new consumer, which nobody else gets."
+      description: "The groups, sinks and webhooks that get the rows, or in a preview those that could. It is empty for the backfill of a new consumer, which nobody else gets."
       properties:
         groups:
           type: array
@@ -8908,6 +8929,12 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: What the token shows of each event.
+        start:
+          $ref: "#/components/schemas/Start"
+          description: "The first event that the token shows: `earliest`, an offset or a time. By default it begins at its creation, or where the page's earlier token began."
+        hide_unmatched:
+          type: boolean
+          description: "Leaves out the old values of a row that enters the filter, except those that the filter compares. The default is `true`."
         accept:
           type: array
           items:
@@ -8926,7 +8953,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "The risks to run on purpose, which are otherwise refused."
+          description: "The limitations to accept, for which the token is otherwise refused."
       additionalProperties: false
     Database:
       type: object
@@ -9106,6 +9133,7 @@ components:
           description: "The last `error` of a nack, or the last failure at a destination."
         event:
           $ref: "#/components/schemas/EventOrMessage"
+          description: "With the reason `filter_failed` only the scope `admin` gets it, because it may be a row that the group must not see."
         withheld:
           type: array
           items:
@@ -9309,6 +9337,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         backoff:
           type: string
           pattern: "^[0-9]+m?s$"
@@ -9345,7 +9376,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -9600,7 +9631,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling."
+          description: "Limitations to accept, for which it is otherwise refused. A timer has time_zone and key_spelling."
         columns:
           type: array
           items:
@@ -10059,6 +10090,11 @@ components:
           items:
             type: string
           description: "The changed columns whose old value is not in `changes`, because the event would exceed 16 MiB."
+        changes_withheld:
+          type: array
+          items:
+            type: string
+          description: "The changed columns whose old value is not in `changes`, because the reader's filter did not select the old row."
         omitted:
           $ref: "#/components/schemas/OmittedValues"
           description: "The values that the event lacks, because it would exceed 16 MiB with them."
@@ -10483,6 +10519,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         backoff:
           type: string
           pattern: "^[0-9]+m?s$"
@@ -10519,7 +10558,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -10744,6 +10783,11 @@ components:
           - boolean
           - "null"
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
+        hide_unmatched:
+          type:
+          - boolean
+          - "null"
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true. Null restores the default."
         backoff:
           anyOf:
           - $ref: "#/components/schemas/DurationInput"
@@ -10788,13 +10832,16 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
         ordering:
           type: string
           enum:
           - none
           - key
-          description: It cannot be changed.
+          description: "`key` switches on the order of a group or a webhook, which keeps its messages. It cannot be switched off."
+        message_retention:
+          type: string
+          description: "Only for a queue: the age at which a message that nobody has received is deleted, such as `4d`. An empty text keeps such messages."
         filter:
           $ref: "#/components/schemas/Filter"
           description: "Changes the parts of the filter that it names. An empty part removes that part, and `{}` removes the whole filter."
@@ -11219,7 +11266,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -11285,7 +11332,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11364,7 +11411,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -11451,6 +11498,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -11469,7 +11519,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11557,7 +11607,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -11599,6 +11649,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         backoff:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure. Default: 0s, none, but a webhook has its own."
@@ -11633,7 +11686,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         until:
           $ref: "#/components/schemas/Start"
           description: "The group gets only the events before this position. Until it has acknowledged them, its `retention` is `hold` by default."
@@ -11677,7 +11730,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -11811,6 +11864,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -11829,7 +11885,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11872,7 +11928,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -11959,6 +12015,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -11977,7 +12036,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12020,7 +12079,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -12106,6 +12165,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -12124,7 +12186,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12167,7 +12229,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -12260,6 +12322,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -12278,7 +12343,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12321,7 +12386,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -12420,6 +12485,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -12438,7 +12506,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12481,7 +12549,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -12564,6 +12632,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -12582,7 +12653,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12625,7 +12696,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -12746,6 +12817,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -12764,7 +12838,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12847,7 +12921,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -12912,6 +12986,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -12930,7 +13007,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12973,7 +13050,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -13038,6 +13115,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -13056,7 +13136,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -13120,7 +13200,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Default: [], none."
+          description: "Limitations to accept, for which it is otherwise refused. A timer has time_zone and key_spelling. Default: [], none."
         columns:
           type: array
           items:
@@ -13171,7 +13251,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -13252,6 +13332,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         accept:
           type: array
           items:
@@ -13270,7 +13353,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -13314,7 +13397,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -13425,6 +13508,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         backoff:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure. Default: 0s, none, but a webhook has its own."
@@ -13459,7 +13545,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
       additionalProperties: false
       required:
       - name
@@ -13495,7 +13581,7 @@ components:
           description: "With `ordering: key`, the columns that replace the primary key of the rows, by table or pattern."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that it gets.
+          description: "The events that it gets. A webhook or a sink must name `tables`, unless its only action is `message`. `*.*` stands for all tables, also later ones, and is the only filter of an archive."
         backfill:
           type: boolean
           description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
@@ -13596,6 +13682,9 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        hide_unmatched:
+          type: boolean
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true."
         backoff:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure. Default: 0s, none, but a webhook has its own."
@@ -13630,7 +13719,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], no risk."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -13830,6 +13919,25 @@ components:
         prune:
           type: boolean
           description: Deletes the resources that the document does not have. The default is `false`.
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - shared_backfill
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+            - hidden_action
+            - key_spelling
+            - unanswered_tables
+          description: Accepts the new causes of these limitations for the resources that change and have the word in their `accept` already.
         assume_old_values:
           type: boolean
           description: Plans as if `setFullIdentity` had been called for the tables whose old values consumers need. The default is `false`.
@@ -14210,6 +14318,16 @@ components:
           items:
             type: string
           description: "The tables for which `setFullIdentity` cures it. There are none if that is not safe, and `alternative` then says why."
+        fix:
+          type: string
+          description: "The change that does what was most likely meant, if there is one besides `sql` and `alternative`."
+        acceptable:
+          type: string
+          enum:
+          - "yes"
+          - until_migration
+          - "no"
+          description: "Whether `accept` allows it. With `until_migration` a name is missing, and an alert stays until it is there."
       required:
       - risk
       - cause
@@ -14482,6 +14600,11 @@ components:
     ResyncRequest:
       type: object
       properties:
+        groups:
+          type: array
+          items:
+            type: string
+          description: "The groups, webhooks and sinks that get the rows, beside the sinks that keep a copy."
         accept:
           type: array
           items:
@@ -14500,7 +14623,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "With `shared_backfill`, several consumers may get the rows."
+          description: "With `shared_backfill`, everybody gets the rows: all consumers, also later ones, and the readers of the stream."
       additionalProperties: false
     RetentionLimits:
       type: object
@@ -15180,7 +15303,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: The risks that it runs on purpose.
+          description: The limitations that it has accepted.
         warnings:
           type: array
           items:
@@ -15342,6 +15465,11 @@ components:
           - boolean
           - "null"
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
+        hide_unmatched:
+          type:
+          - boolean
+          - "null"
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true. Null restores the default."
         accept:
           type:
           - array
@@ -15362,7 +15490,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
       additionalProperties: true
       description: It may also have the settings of the sink's type. Null restores the default of one.
     SinkGap:
@@ -15934,7 +16062,7 @@ components:
         group:
           type: string
           pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
-          description: "The only group that gets the rows. Without it, all that select the table get them, which needs `accept` if they are several."
+          description: "The only group, webhook or sink that gets the rows. Without it, the sinks that keep a copy of the table get them, and the request is refused if there is none."
         where:
           type: string
           maxLength: 4096
@@ -15966,7 +16094,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "With `shared_backfill`, several consumers may get the rows."
+          description: "With `shared_backfill` and without `group`, everybody gets the rows: all consumers, also later ones, and the readers of the stream."
       required:
       - table
       additionalProperties: false
@@ -16068,7 +16196,10 @@ components:
         time:
           type: string
           format: date-time
-          description: "By the clock of the source's database, or by that of the leader if there is no such source."
+          description: "By the clock of the source's database, or by that of the node if there is no such source or it is not read."
+        warning:
+          type: string
+          description: "Only if the source is not read: why the time is that of the node."
       required:
       - time
     StreamDigest:
@@ -16580,7 +16711,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Null restores the default."
+          description: "Limitations to accept, for which it is otherwise refused. A timer has time_zone and key_spelling. Null restores the default."
         columns:
           type: array
           items:
@@ -16672,7 +16803,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused. A timer has time_zone and key_spelling. Default: [], none."
+          description: "Limitations to accept, for which it is otherwise refused. A timer has time_zone and key_spelling. Default: [], none."
         columns:
           type: array
           items:
@@ -17464,7 +17595,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: The risks that it runs on purpose.
+          description: The limitations that it has accepted.
         warnings:
           type: array
           items:
@@ -17584,6 +17715,12 @@ components:
         filter:
           $ref: "#/components/schemas/Filter"
           description: "Changes the parts of the filter that it names. An empty part removes that part, and `{}` removes the whole filter."
+        ordering:
+          type: string
+          enum:
+          - none
+          - key
+          description: "`key` switches on the order of a group or a webhook, which keeps its messages. It cannot be switched off."
         url:
           type: string
           description: "URL of the endpoint, with http or https."
@@ -17689,6 +17826,11 @@ components:
           - boolean
           - "null"
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
+        hide_unmatched:
+          type:
+          - boolean
+          - "null"
+          description: "Leave out the old values of a row that enters the filter, except those that the filter compares. A new condition sets it to true. Null restores the default."
         backoff:
           anyOf:
           - $ref: "#/components/schemas/DurationInput"
@@ -17733,7 +17875,7 @@ components:
             - hidden_action
             - key_spelling
             - unanswered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
+          description: "Limitations to accept, for which it is otherwise refused. Each covers only the causes that are there when it is given: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone, hidden_action, key_spelling, unanswered_tables. Null restores the default."
       additionalProperties: false
     Webhooks:
       type: object

@@ -322,10 +322,7 @@ public enum CommandType {
             in -> new Command.ChangeDefinition(
                     in.text(), SourceDefinitionCodec.read(in), SourceDefinitionCodec.read(in))),
     ORDER_GROUP(
-            102, Feature.ORDER_SWITCH,
-            GroupCommand.OrderGroup.class,
-            GroupCodec::writeOrder,
-            GroupCodec::readOrder),
+            102, Feature.ORDER_SWITCH, GroupCommand.OrderGroup.class, GroupCodec::writeOrder, GroupCodec::readOrder),
     RECORD_SINK(
             87, Feature.SINK_RECORDS, GroupCommand.RecordSink.class, GroupCodec::writeRecord, GroupCodec::readRecord),
     APPEND_VERSIONS(

@@ -78,11 +78,17 @@ public enum Feature {
     SOURCE_DEFINITIONS(12, "The definitions of sources (`39`)."),
     EXACT_VALUES(12, "The members `superseded_by` and `old_row` in the metadata of events."),
     HIDDEN_OLD_VALUES(12, "The setting `hide_unmatched`, and the member `changes_withheld` in dead letters."),
-    SEALED_FIELDS(12, "The encrypted URL and the former secrets of a webhook or a sink (its field 59), and the former secrets of a key (`0e`)."),
-    SHARED_DATABASES(12, "Unclaimed messages (`35`) whose queue belongs to another source of the database keep nothing from a disk share, and go with that queue."),
+    SEALED_FIELDS(
+            12,
+            "The encrypted URL and the former secrets of a webhook or a sink (its field 59), and the former secrets of a key (`0e`)."),
+    SHARED_DATABASES(
+            12,
+            "Unclaimed messages (`35`) whose queue belongs to another source of the database keep nothing from a disk share, and go with that queue."),
     ACCEPTED_CAUSES(12, "The accepted causes of a group (its field 60)."),
     ORDER_SWITCH(12, "The order of an existing group, and the field 63 that asks for it."),
-    CHOSEN_DEFAULTS(12, "The former defaults that a user has chosen: the field 64 of a group, and the third switch of a timer.");
+    CHOSEN_DEFAULTS(
+            12,
+            "The former defaults that a user has chosen: the field 64 of a group, and the third switch of a timer.");
 
     /** The feature level of this program. It becomes that of the cluster when the upgrade is finished. */
     public static final int LATEST_LEVEL =

@@ -1,13 +1,13 @@
 package dev.penstock.broker.engine.settings;
 
-import dev.penstock.storage.model.FeatureSupport;
-import dev.penstock.storage.model.Feature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.expressions.transforms.TransformJson;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,9 @@ public final class HidingDefaults {
      */
     public static TaggedFields of(Optional<GroupConfig> before, GroupConfig wanted, FeatureSupport cluster) {
         TaggedFields change = TaggedFields.NONE;
-        if (cluster.supports(Feature.HIDDEN_OLD_VALUES) && leavesOldValuesOpen(wanted) && before.filter(HidingDefaults::leavesOldValuesOpen).isEmpty()) {
+        if (cluster.supports(Feature.HIDDEN_OLD_VALUES)
+                && leavesOldValuesOpen(wanted)
+                && before.filter(HidingDefaults::leavesOldValuesOpen).isEmpty()) {
             change = change.with(GroupSettings.HIDE_UNMATCHED.tag(), bytes(BooleanNode.TRUE));
         }
         if (leavesContextOpen(wanted)

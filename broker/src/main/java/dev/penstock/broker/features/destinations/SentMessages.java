@@ -20,7 +20,6 @@ import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import java.util.List;
 import java.util.Optional;
-
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,7 +95,7 @@ public final class SentMessages {
                     return true;
                 }
                 searched += batch.get().encoded().length;
-batch = view.batchAt(sink.streamId(), batch.get().baseOffset() - 1);
+                batch = view.batchAt(sink.streamId(), batch.get().baseOffset() - 1);
             }
             return false;
         }

@@ -231,7 +231,8 @@ public final class GroupWriter {
         return kindOf(group) == ConsumerKind.PULSE
                 ? change
                 : change.withSettings(change.settings()
-                        .followedBy(HidingDefaults.of(Optional.of(group.config()), change.applyTo(group.config()), state)));
+                        .followedBy(
+                                HidingDefaults.of(Optional.of(group.config()), change.applyTo(group.config()), state)));
     }
 
     /** Returns the change with the fields that record its ordering and its choices, as far as the consumer needs them. */

@@ -57,7 +57,8 @@ public record TimerResources(DocumentService timers, SourceResources sources) im
         sources.await(wanted.stream(), false, run);
         DocumentService.Stored stored = (change.creates()
                         ? timers.create(wanted)
-                        : timers.update(wanted.name(), present -> wanted, false, change.sets(AcceptedRisks.SETTING.name())))
+                        : timers.update(
+                                wanted.name(), present -> wanted, false, change.sets(AcceptedRisks.SETTING.name())))
                 .join();
         if (change.sets(TimerSettings.MAX_OVERDUE.name())) {
             timers.withChosenLimit(stored).join();

@@ -106,7 +106,8 @@ public final class LeaderWarnings {
     CompletableFuture<Void> ofLiveStream(String stream, EventFilter filter, Transform transform, List<Risk> accepted) {
         return filter.where().isEmpty() && !transform.isShaped()
                 ? CompletableFuture.completedFuture(null)
-                : ask(stream, filter, transform, accepted, false).thenAccept(answer -> refuseRisks(answer, stream, accepted));
+                : ask(stream, filter, transform, accepted, false)
+                        .thenAccept(answer -> refuseRisks(answer, stream, accepted));
     }
 
     private static void refuseRisks(JsonNode answer, String stream, List<Risk> accepted) {
