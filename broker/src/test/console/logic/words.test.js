@@ -74,7 +74,7 @@ it('should not call a group well or paused while its destination has a fault', (
 
 it('unticks a partitioned table with one of its partitions, because it would bring them all', () => {
     const tables = [['days', null], ['may', 'days'], ['may1', 'may'], ['june', 'days'], ['users', null]]
-        .map(([name, parent]) => ({name: String(name), partition_of: parent}));
+        .map(([name, parent]) => ({name: String(name), partition_of: parent ?? null}));
     const all = ticking(tables, ['users'], 'days', true);
 
     assert.deepEqual(all, ['users', 'days', 'may', 'may1', 'june']);
