@@ -121,13 +121,16 @@ const filterEffects = (group, filter) => [
         group.delivery === 'sink' && ' A sink that keeps rows reads its tables again when the condition on them changes.'),
 ];
 
+/** @param {Api.Group} group */
+const settingsOf = (group) => ({
+    filter: group.filter, mode: group.mode, retention: group.retention, timeout: group.visibility_timeout,
+    most: String(group.max_deliveries || ''), removes: String(group.remove_unmatched ?? ''), ordering: String(group.ordering),
+    ...limitsOf(group),
+});
+
 /** Sends only what was changed, so that the command shows just that. @type {Component<{group: Api.Group}>} */
 export const Settings = component(({group}) => {
-    const before = {
-        filter: group.filter, mode: group.mode, retention: group.retention, timeout: group.visibility_timeout,
-        most: String(group.max_deliveries || ''), removes: String(group.remove_unmatched ?? ''), ordering: String(group.ordering),
-        ...limitsOf(group),
-    };
+    const before = settingsOf(group);
     const [fields, set] = useForm({...before, shape: fieldsOf(group.transform)});
     const published = useTables(group.stream) ?? [];
     const transform = transformOf(fields.shape);

@@ -60,7 +60,8 @@ const capitalized = (word) => word.charAt(0).toUpperCase() + word.slice(1);
 
 /** Returns what to do about a refusal, its reason, and what else works. @param {Api.RefusedRisk} risk */
 export const explained = ({fix, cause, alternative}) =>
-    (fix ? [fix, `Reason: ${cause}`, alternative] : [cause, alternative]).filter(Boolean).map((text) => (/[.?]$/.test(text) ? text : `${text}.`)).join(' ');
+    (fix ? [fix, `Reason: ${cause}`, alternative] : [cause, alternative])
+        .filter(Boolean).map((text) => (/[.?]$/.test(text) ? text : `${text}.`)).join(' ');
 
 /** The one step that ends a refusal, in its place. @param {string} stream @param {Api.RefusedRisk[]} risks */
 export function oldValuesStep(stream, risks) {
