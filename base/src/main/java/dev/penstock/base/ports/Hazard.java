@@ -126,9 +126,12 @@ public record Hazard(
 
     /** Returns the hazard whose advice names this source. */
     public Hazard in(String name) {
-        String advice =
-                alternative.replaceAll("(`penstock sources [a-z-]+ )" + SOURCE, "$1" + Matcher.quoteReplacement(name));
-        return new Hazard(risk, cause, sql, advice, needsFullIdentity, fix, acceptable, ids, name);
+        return new Hazard(risk, cause, sql, naming(name, alternative), needsFullIdentity, fix, acceptable, ids, name);
+    }
+
+    /** Returns the advice with the name of the source in place of {@link #SOURCE} in its commands. */
+    public static String naming(String source, String advice) {
+        return advice.replaceAll("(penstock sources [a-z-]+ )" + SOURCE, "$1" + Matcher.quoteReplacement(source));
     }
 
     /** Returns the hazard without a step that a client could take by itself. The command stays in its advice. */

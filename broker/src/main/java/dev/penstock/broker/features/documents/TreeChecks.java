@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.documents;
 
+import dev.penstock.replicator.SourceConfig;
 import static dev.penstock.broker.features.documents.DocumentFinding.failure;
 
 import dev.penstock.base.alerts.Words;
@@ -35,15 +36,17 @@ final class TreeChecks {
     private final List<DocumentTree> places;
     private final PublicationFacts publication;
     private final String role;
+    private final String source;
 
-    private TreeChecks(RelatedTable table, DocumentTree root, PublicationFacts publication, String role) {
-        this.table = table;
+    private TreeChecks(RelatedTable table, DocumentTree root, PublicationFacts publication, SourceConfig source) {
+this.table = table;
         this.root = root;
         this.name = table.name().text();
         this.places =
                 root.all().filter(place -> place.table().equals(table.name())).toList();
         this.publication = publication;
-        this.role = role;
+        this.role = source.user();
+this.source = source.name();
     }
 
     /** Returns the findings of all tables, the failures first. A stored tree can name tables and columns that are gone. */
@@ -51,8 +54,8 @@ final class TreeChecks {
             DocumentTree root,
             Function<TableName, Optional<RelatedTable>> catalog,
             PublicationFacts publication,
-            String role) {
-        List<DocumentFinding> findings = new ArrayList<>();
+            SourceConfig source) {
+List<DocumentFinding> findings = new ArrayList<>();
         if (!publication.leftOut().isEmpty()) {
             findings.add(failure(
                     Check.PUBLICATION,
@@ -62,7 +65,7 @@ final class TreeChecks {
         }
         for (TableName name : root.all().map(DocumentTree::table).distinct().toList()) {
             findings.addAll(catalog.apply(name)
-                    .map(table -> new TreeChecks(table, root, publication, role).all())
+                    .map(table -> new TreeChecks(table, root, publication, source).all())
                     .orElseGet(() -> List.of(failure(Check.TABLE, "there is no table " + name.text()))));
         }
         new SpellingCheck(catalog).of(root).forEach(findings::add);
@@ -181,7 +184,7 @@ final class TreeChecks {
                                 .map(RejectedWrites::obstacle)
                                 .orElse(
                                         table.sourceNamesTables()
-                                                ? "`penstock sources add-table SOURCE "
+                                                ? "`penstock sources add-table " + source + " "
                                                         + Words.tableArgument(
                                                                 table.name().exactText()) + "` adds it"
                                                 : "")),

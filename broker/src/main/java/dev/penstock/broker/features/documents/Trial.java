@@ -66,7 +66,7 @@ public record Trial(
             Trial checked = new Trial(
                     tree,
                     TableChoice.of(tree, catalog::find),
-                    TreeChecks.of(tree, catalog::find, catalog.publication(), source.user()),
+                    TreeChecks.of(tree, catalog::find, catalog.publication(), source),
                     Optional.empty(),
                     Optional.empty());
             if (catalog.find(definition.table()).isPresent()) {

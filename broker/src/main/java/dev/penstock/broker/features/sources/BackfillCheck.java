@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
@@ -35,7 +36,7 @@ public final class BackfillCheck {
      * @param ofPattern true if a pattern has selected them. One that would fail then does not hold up the others, because a
      *     pattern cannot leave it out.
      */
-    public record Found(List<BackfillTarget> targets, boolean ofPattern) {
+    public record Found(String source, List<BackfillTarget> targets, boolean ofPattern) {
 
         public List<String> tables() {
             return targets.stream().map(one -> one.table().text()).toList();
@@ -93,7 +94,7 @@ public final class BackfillCheck {
                     }
                     return unchecked;
                 })
-                .thenApply(targets -> new Found(targets, ofPattern));
+                .thenApply(targets -> new Found(source, targets, ofPattern));
     }
 
     /** Puts the partitions that the source has last seen in place of a table that has no events under its own name. */
@@ -147,6 +148,7 @@ public final class BackfillCheck {
                         && one.obstacle().isPresent()
                         && tables.contains(one.table().text()))
                 .flatMap(one -> one.obstacle().stream())
+.map(obstacle -> Hazard.naming(found.source(), obstacle))
                 .toList();
         if (obstacles.isEmpty() || (found.ofPattern() && obstacles.size() < tables.size())) {
             return;

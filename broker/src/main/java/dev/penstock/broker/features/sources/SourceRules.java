@@ -284,7 +284,7 @@ public final class SourceRules {
                                 "Events of source " + name + " lack values that would make them larger than 16 MiB: "
                                         + String.join(", ", recent) + ".",
                                 "Let consumers read such a value from the database when `metadata.omitted` names it. If they do not need"
-                                        + " the column, leave it out with `penstock sources exclude-column SOURCE --table SCHEMA.TABLE --column NAME`."));
+                                        + " the column, leave it out with `penstock sources exclude-column " + name + " --table SCHEMA.TABLE --column NAME`."));
     }
 
     /** One finding of each code for each source, which names its first table. */

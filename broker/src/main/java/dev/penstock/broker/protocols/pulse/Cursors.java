@@ -86,7 +86,7 @@ public final class Cursors {
                     out.writeEndObject();
                 }))
                 .thenApply(answer -> CatalogLookups.tables(answer)
-                        .map(found -> ModelTable.of(model, found, bound, publication))
+                        .map(found -> ModelTable.of(model, found, bound, stream, publication))
                         .orElseGet(() -> ModelTable.assumed(model)));
     }
 
@@ -216,7 +216,7 @@ public final class Cursors {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST,
                     ModelTable.notPublished(
-                            TableName.parse(missing.get(0)), CatalogTable.Kind.TABLE, publication(stream)));
+                            TableName.parse(missing.get(0)), CatalogTable.Kind.TABLE, stream, publication(stream)));
         }
     }
 

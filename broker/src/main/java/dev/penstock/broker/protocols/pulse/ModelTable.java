@@ -35,13 +35,13 @@ record ModelTable(String model, TableName name, List<ModelColumn> columns, boole
      * @param found the tables of the model's name, first the one in the schema public, then the published ones
      * @param bound the tables in the filter of the stream's group, if it has one already
      */
-    static ModelTable of(PrismaModel model, List<CatalogTable> found, List<String> bound, String publication) {
+    static ModelTable of(PrismaModel model, List<CatalogTable> found, List<String> bound, String source, String publication) {
         CatalogTable table = found.stream()
                 .filter(one -> bound.contains(one.name().text()))
                 .findFirst()
                 .orElseGet(() -> choose(model, found));
         if (!table.published()) {
-            throw HttpFailure.invalid(notPublished(table.name(), table.kind(), publication));
+            throw HttpFailure.invalid(notPublished(table.name(), table.kind(), source, publication));
         }
         List<ModelColumn> columns = model.fields().stream()
                 .map(field -> new ModelColumn(field, table.column(field.column())))
@@ -75,9 +75,9 @@ record ModelTable(String model, TableName name, List<ModelColumn> columns, boole
     }
 
     /** The message for a table that is not published, with the command that publishes it. */
-    static String notPublished(TableName table, CatalogTable.Kind kind, String publication) {
+    static String notPublished(TableName table, CatalogTable.Kind kind, String source, String publication) {
         String alter = "ALTER PUBLICATION " + SqlText.identifier(publication);
-        String add = "`penstock sources add-table SOURCE " + TableArgument.of(table.exactText()) + "`";
+        String add = "`penstock sources add-table " + source + " " + TableArgument.of(table.exactText()) + "`";
         return "the source does not publish " + table.text()
                 + switch (kind) {
                     case TABLE -> ". To publish it, run " + add;
