@@ -207,8 +207,7 @@ final class CompletingSink implements Sink {
 
         /** The source then has the value of a later change, which the sink's condition may not select. */
         private boolean isReplaced(GroupEvent stored) {
-            return !onlyUndecided
-                    && !group.config().filter().where().isEmpty()
+            return !group.config().filter().where().isEmpty()
                     && LaterChanges.namedBy(stored.batch(), stored.index()).isPresent();
         }
 

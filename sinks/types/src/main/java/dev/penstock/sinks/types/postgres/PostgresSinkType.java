@@ -1,5 +1,6 @@
 package dev.penstock.sinks.types.postgres;
 
+import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.Hazard;
@@ -275,8 +276,8 @@ public final class PostgresSinkType implements SinkType {
     }
 
     private static Set<Option> options(SinkConfig config) {
-        return Map.of(
-                        Option.CREATE_TABLES,
+        Set<Option> options = Map.of(
+Option.CREATE_TABLES,
                         CREATE_TABLES,
                         Option.APPLY_TRUNCATES,
                         TRUNCATE,
@@ -291,6 +292,10 @@ public final class PostgresSinkType implements SinkType {
                 .filter(option -> config.get(option.getValue())
                         || (config.get(CopySettings.MIRROR) && option.getKey() != Option.SKIP_TRIGGERS))
                 .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        if (!config.group().filter().where().isEmpty()) {
+            options.add(Option.FILTERED);
+        }
+        return options;
     }
 }

@@ -48,7 +48,9 @@ public record PostgresSettings(
         /** Owns its tables, so it also drops the columns that it does not write any more. */
         MIRROR,
         /** Writes as a logical subscription does, without triggers and without checks of foreign keys. */
-        SKIP_TRIGGERS
+        SKIP_TRIGGERS,
+        /** Gets only the rows that match a condition, so the present values of a row may be none of its business. */
+        FILTERED
     }
 
     public PostgresSettings {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param match the columns and old values by which the row is found
  * @param row the new values
  * @param unchanged the columns whose large values the event lacks, because they stay as they are
- * @param omitted the columns whose values must be read from the source before the change is written
+ * @param omitted the columns whose values must be read from the source  before the change is written
+ * @param isSuperseded whether its unchanged values must not be read, because they are those of a later change that the filter may not select
  */
 public record Change(
         Kind kind,
@@ -30,16 +31,17 @@ public record Change(
         Map<String, @Nullable Value> match,
         Map<String, @Nullable Value> row,
         List<String> unchanged,
-        List<String> omitted) {
+        List<String> omitted,
+boolean isSuperseded) {
 
-    public Change(
+public Change(
             Kind kind,
             Action action,
             Route route,
             Map<String, @Nullable Value> match,
             Map<String, @Nullable Value> row,
             List<String> unchanged) {
-        this(kind, action, route, match, row, unchanged, List.of());
+        this(kind, action, route, match, row, unchanged, List.of(), false);
     }
 
     public enum Kind {
@@ -128,25 +130,29 @@ public record Change(
     }
 
     Change as(Kind other) {
-        return new Change(other, action, route, match, row, unchanged);
+        return new Change(other, action, route, match, row, unchanged, List.of(), isSuperseded);
+    }
+
+    Change superseded() {
+        return new Change(kind, action, route, match, row, unchanged, omitted, true);
     }
 
     Change reading(List<String> stillUnchanged, List<String> fromSource) {
-        return new Change(kind, action, route, match, row, stillUnchanged, fromSource);
+        return new Change(kind, action, route, match, row, stillUnchanged, fromSource, isSuperseded);
     }
 
     /** Returns the change with the values of its omitted columns. */
     Change with(Map<String, @Nullable Value> values) {
         Map<String, @Nullable Value> whole = new LinkedHashMap<>(row);
         whole.putAll(values);
-        return new Change(kind, action, route, match, whole, unchanged);
+        return new Change(kind, action, route, match, whole, unchanged, List.of(), isSuperseded);
     }
 
     /** Returns the change that leaves its omitted columns alone, and so inserts no row without them. */
     Change withoutOmitted() {
         List<String> lacking =
                 Stream.concat(unchanged.stream(), omitted.stream()).toList();
-        return new Change(kind == Kind.MOVE ? Kind.MOVE : Kind.PATCH, action, route, match, row, lacking);
+        return new Change(kind == Kind.MOVE ? Kind.MOVE : Kind.PATCH, action, route, match, row, lacking, List.of(), isSuperseded);
     }
 
     /** Returns the change that writes the new row under its new key, with these values for columns that it lacks. */
@@ -156,6 +162,6 @@ public record Change(
         more.putAll(row);
         List<String> lacking =
                 unchanged.stream().filter(column -> !values.containsKey(column)).toList();
-        return new Change(lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH, action, route, newKey(), more, lacking);
+        return new Change(lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH, action, route, newKey(), more, lacking, List.of(), isSuperseded);
     }
 }

@@ -276,7 +276,7 @@ public final class ChangeWriter {
         }
         for (Change one : set) {
             deadline.check();
-            move(List.of(lacking.readAgain(one)));
+            move(List.of(one.isSuperseded() ? one : lacking.readAgain(one)));
         }
     }
 
@@ -334,7 +334,7 @@ public final class ChangeWriter {
 
     /**
      * Inserts rows that the destination lacks, with the large values that the source has now. If these are newer than the
-     * event, or the row is gone, later events of the row follow.
+     * event, or the row is gone, later events of the row follow. A superseded change leaves its row to those.
      */
     private void complete(List<Change> patches) throws SQLException, NotWritten {
         List<Change> completed = new ArrayList<>();
@@ -342,7 +342,7 @@ public final class ChangeWriter {
         for (Change patch : patches) {
             deadline.check();
 
-            Optional<Map<String, @Nullable Value>> found = lacking.read(patch, patch.unchanged());
+            Optional<Map<String, @Nullable Value>> found = patch.isSuperseded() ? Optional.empty() : lacking.read(patch, patch.unchanged());
             if (found.isPresent()) {
                 completed.add(patch.completedBy(found.get()).as(Kind.UPSERT));
                 bytes += Change.bytesOf(found.get());

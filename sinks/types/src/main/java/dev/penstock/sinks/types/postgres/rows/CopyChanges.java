@@ -1,5 +1,6 @@
 package dev.penstock.sinks.types.postgres.rows;
 
+import dev.penstock.storage.json.LaterChange;
 import dev.penstock.base.text.Ulid;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
@@ -209,7 +210,15 @@ public final class CopyChanges {
         return Optional.of(
                 byValues
                         ? withoutKey(action, row, route)
-                        : readingOmitted(withKey(action, row, route, key), row, event));
+                        : readingOmitted(marked(withKey(action, row, route, key), event), row, event));
+    }
+
+    private Change marked(Change change, SinkEvent event) {
+        return settings.has(PostgresSettings.Option.FILTERED)
+                        && !change.unchanged().isEmpty()
+                        && !new EventParts(event).get("metadata").member(LaterChange.MEMBER).isNull()
+                ? change.superseded()
+                : change;
     }
 
     private Change readingOmitted(Change change, Row row, SinkEvent event) throws NotWritten {
