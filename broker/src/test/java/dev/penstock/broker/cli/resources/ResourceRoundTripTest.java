@@ -120,7 +120,8 @@ class ResourceRoundTripTest {
                 cluster.environment.put("SECRET", secret(random));
                 String file = YAML.writeValueAsString(document(random));
 
-                cluster.apply(file, "--prune", "--allow-replace");
+                // A later round gives a resource other causes of the limitations that its template accepts.
+cluster.apply(file, "--prune", "--allow-replace", "--accept", "missed_events,missing_old_values,unknown_names,unordered_destination");
                 exported = cluster.run("export").out();
 
                 cluster.assertUnchangedBy(file);
