@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.broker.engine.planning.FormerDocuments;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
@@ -209,13 +210,21 @@ public record EventSelector(
         /** Returns an event without the old values that the reader may not see. */
         GroupEvent event(int i) {
             GroupEvent stored = new GroupEvent(batch, i, batch.baseOffset() + i);
+            if (hidesFormerState(i)) {
+                return FormerDocuments.hiddenIn(stored);
+            }
             return unmatched.isEmpty() ? stored : unmatched.get().hiddenIn(stored);
+        }
+
+        private boolean hidesFormerState(int i) {
+            return transforms.hidesFormerDocuments()
+                    && batch.header().subjects().get(batch.columns().subject(i)).derived();
         }
 
         private boolean isAsked(GroupFilter filter, int i) {
             if (!filter.evaluatesValues()
                     || batch.columns().action(i) == Action.SCHEMA
-                    || (unmatched.isEmpty() && !grantedValues.differFromStored(batch, i))) {
+                    || (unmatched.isEmpty() && !hidesFormerState(i) && !grantedValues.differFromStored(batch, i))) {
                 return filter.matches(askedSubjects, batch, i);
             }
             return askedSubjects[batch.columns().subject(i)]
@@ -227,6 +236,10 @@ public record EventSelector(
         private FilterResult evaluate(GroupFilter filter, int i) {
             if (!filter.evaluatesValues() || batch.columns().action(i) == Action.SCHEMA) {
                 return filter.evaluate(batch, i);
+            }
+            if (hidesFormerState(i) && batch.columns().action(i) == Action.DELETE) {
+                // The page may have the document, and its own expression has nothing to decide by.
+                return new FilterResult(FilterResult.Verdict.MATCHES, "", 0);
             }
             GroupEvent shown = event(i);
             return grantedValues.differFromStored(shown.batch(), shown.index())

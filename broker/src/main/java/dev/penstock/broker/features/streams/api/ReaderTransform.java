@@ -47,7 +47,8 @@ record ReaderTransform(
                 granted,
                 asked,
                 exchange.token().map(StreamToken::tableVersion).orElse(TableVersion.NONE),
-                exchange.token().filter(StreamToken::hidesUnmatched).isPresent());
+                exchange.token().filter(StreamToken::hidesUnmatched).isPresent(),
+exchange.token().filter(token -> token.start().hasTime()).isPresent());
     }
 
     private static JsonNode object(String text) {
