@@ -40,13 +40,18 @@ final class Verdict {
             if (wish.actions().equals(Wish.ALL) && wish.condition() == Wish.Condition.NONE) {
                 compareAll(byKey.values());
             }
-            if (byKey.containsKey(50) && !story.way().streamsEarlierWrites()) {
+            if (byKey.containsKey(50) && beginsAfterEarlierWrites()) {
                 faults.add("keeps an order that was deleted before its publication");
             }
         }
         assertThat(faults.stream().limit(8))
                 .as("%d faults of %s", faults.size(), wish)
                 .isEmpty();
+    }
+
+    /** A timer that is older than the gap can have fired its rows before the writes in the gap, and fires each only once. */
+    private boolean beginsAfterEarlierWrites() {
+        return !story.way().streamsEarlierWrites() && !(story.way() == Story.Way.RESYNC && wish.kind() == Kind.TIMER);
     }
 
     /** As the manual says, a reader skips ids that it knows, and goes by offsets unless it has asked for an order. */
@@ -93,7 +98,7 @@ final class Verdict {
             return;
         }
         JsonNode got = byNumber.get(number);
-        boolean isNewest = wish.getsEachUpdate() || (number <= 3 && !story.way().streamsEarlierWrites());
+        boolean isNewest = wish.getsEachUpdate() || (number <= 3 && beginsAfterEarlierWrites());
         if (got == null) {
             faults.add("lacks " + Shop.text(order));
         } else if (isNewest
