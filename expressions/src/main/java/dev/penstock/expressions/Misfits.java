@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 /** Says why a filter would not decide a comparison as Postgres does, and what to write instead. It allows only what is known to agree. Pure. */
 public final class Misfits {
 
+    private static final int MAX_LABELS = 10;
+
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private static final int SECONDS_OF_A_DAY = 86_400;
@@ -208,10 +210,15 @@ public final class Misfits {
                                 + meant.map(label -> "; did you mean " + label + "?")
                                         .orElse(""),
                         "")
-                .fixedBy(Hazard.Fix.of(
-                        meant.map(label -> "Write " + label).orElse("Compare " + name() + " with a label of its type")))
+                .fixedBy(Hazard.Fix.of(meant.map(label -> "Write " + label)
+                        .orElse("Compare " + name() + " with a label of its type: " + listed(labels))))
                 .with(Hazard.Acceptable.UNTIL_MIGRATION);
         return Optional.of(new Misfit(hazard, NO_LABEL, written(literal), meant));
+    }
+
+    private static String listed(List<String> labels) {
+        return labels.stream().limit(MAX_LABELS).collect(Collectors.joining("', '", "'", "'"))
+                + (labels.size() > MAX_LABELS ? " and " + (labels.size() - MAX_LABELS) + " more" : "");
     }
 
     /** A numeric is a string in the event, and its zeros after the point make it another text than the literal. */

@@ -81,6 +81,14 @@ public record Acceptance(Set<Risk> before, Set<Risk> after, Set<Risk> named, boo
             return "A condition that cannot match is always refused.";
         }
         if (kinds.contains(Hazard.Acceptable.UNTIL_MIGRATION)) {
+            boolean awaitsMigration = refused.stream()
+                    .anyMatch(one -> one.acceptable() == Hazard.Acceptable.UNTIL_MIGRATION
+                            && !one.traits().contains(Hazard.Trait.NAME_EXISTS));
+            if (!awaitsMigration) {
+                return isOfFile
+                        ? "To go on before that is published, " + inFile(risks) + "."
+                        : "Events have only what the source publishes.";
+            }
             return "If a migration is about to add what is missing, " + (isOfFile ? inFile(risks) : "run it first")
                     + ".";
         }

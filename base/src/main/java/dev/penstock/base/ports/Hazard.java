@@ -4,6 +4,7 @@ import dev.penstock.base.text.ShellWord;
 import dev.penstock.storage.model.TableArgument;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
@@ -27,7 +28,8 @@ public record Hazard(
         Fix fix,
         Acceptable acceptable,
         Set<Id> ids,
-        String source) {
+        String source,
+        Set<Trait> traits) {
 
     /** Stands for the name of the source in the advice of a hazard that does not know it yet. */
     public static final String SOURCE = "SOURCE";
@@ -36,6 +38,14 @@ public record Hazard(
 
     /** A table can have thousands of partitions, whose statements would bury the cause. */
     private static final int MAX_SQL_IN_TEXT = 2_000;
+
+    /** What changes only the advice. */
+    public enum Trait {
+        /** The source's role may not run the statements. */
+        NEEDS_OWNER,
+        /** The database has the name that events lack, so no migration will bring it. */
+        NAME_EXISTS
+    }
 
     /** Whether {@code accept} allows it. */
     public enum Acceptable {
@@ -83,6 +93,7 @@ public record Hazard(
     public Hazard {
         needsFullIdentity = List.copyOf(needsFullIdentity);
         ids = Set.copyOf(ids);
+        traits = Set.copyOf(traits);
     }
 
     /** Makes a hazard that counts as the only cause of its risk, until {@link #about} says what it is about. */
@@ -96,7 +107,8 @@ public record Hazard(
                 Fix.NONE,
                 Acceptable.YES,
                 Set.of(new Id("", "", "")),
-                "");
+                "",
+                Set.of());
     }
 
     public static Hazard of(Risk risk, String cause, String alternative) {
@@ -109,24 +121,29 @@ public record Hazard(
 
     public Hazard about(Collection<Id> others) {
         return new Hazard(
-                risk, cause, sql, alternative, needsFullIdentity, fix, acceptable, Set.copyOf(others), source);
+                risk, cause, sql, alternative, needsFullIdentity, fix, acceptable, Set.copyOf(others), source, traits);
     }
 
     public Hazard fixedBy(Fix other) {
-        return new Hazard(risk, cause, sql, alternative, needsFullIdentity, other, acceptable, ids, source);
+        return new Hazard(risk, cause, sql, alternative, needsFullIdentity, other, acceptable, ids, source, traits);
     }
 
     public Hazard with(Acceptable other) {
-        return new Hazard(risk, cause, sql, alternative, needsFullIdentity, fix, other, ids, source);
+        return new Hazard(risk, cause, sql, alternative, needsFullIdentity, fix, other, ids, source, traits);
+    }
+
+    public Hazard withTraits(Set<Trait> others) {
+        return new Hazard(risk, cause, sql, alternative, needsFullIdentity, fix, acceptable, ids, source, others);
     }
 
     public Hazard withCause(String other) {
-        return new Hazard(risk, other, sql, alternative, needsFullIdentity, fix, acceptable, ids, source);
+        return new Hazard(risk, other, sql, alternative, needsFullIdentity, fix, acceptable, ids, source, traits);
     }
 
     /** Returns the hazard whose advice names this source. */
     public Hazard in(String name) {
-        return new Hazard(risk, cause, sql, naming(name, alternative), needsFullIdentity, fix, acceptable, ids, name);
+        return new Hazard(
+                risk, cause, sql, naming(name, alternative), needsFullIdentity, fix, acceptable, ids, name, traits);
     }
 
     /** Returns the advice with the name of the source in place of {@link #SOURCE} in its commands. */
@@ -136,7 +153,7 @@ public record Hazard(
 
     /** Returns the hazard without a step that a client could take by itself. The command stays in its advice. */
     public Hazard withoutStep() {
-        return new Hazard(risk, cause, sql, advice(), List.of(), fix, acceptable, ids, source);
+        return new Hazard(risk, cause, sql, advice(), List.of(), fix, acceptable, ids, source, traits);
     }
 
     /** Returns the cause with its cures as a warning. */
@@ -154,13 +171,25 @@ public record Hazard(
                 showsOptions && !fix.options.isEmpty() ? fix.sentence + ": `" + fix.options + "`" : ended(fix.sentence);
         String withOldValues = needsFullIdentity.isEmpty()
                 ? ""
-                : "Let Postgres send the old values, at the cost of more WAL: " + fullIdentity() + otherTables();
+                : "Let Postgres send the old values, at the cost of more WAL"
+                        + sqlOfOwner()
+                                .map(text -> ". Run this as the owner of the tables: `" + text + "`")
+                                .orElse(": " + fullIdentity() + otherTables());
         String other = needsFullIdentity.isEmpty() && !sql.isEmpty()
                 ? sentences(alternative, "Run: " + sql)
                 : ended(alternative);
         return Stream.of(first, withOldValues, other)
                 .filter(way -> !way.isEmpty())
                 .toList();
+    }
+
+    /** Returns the statements for all tables if only their owner may run them, unless they are too long to be shown. */
+    public Optional<String> sqlOfOwner() {
+        return Optional.of(sql)
+                .filter(text -> traits.contains(Trait.NEEDS_OWNER)
+                        && !text.isEmpty()
+                        && text.length() <= MAX_SQL_IN_TEXT
+                        && needsFullIdentity.size() <= MAX_NAMED_TABLES);
     }
 
     private String advice() {
@@ -177,7 +206,10 @@ public record Hazard(
                 .limit(MAX_NAMED_TABLES)
                 .map(table -> " --table " + TableArgument.of(table))
                 .collect(Collectors.joining(
-                        "", "`penstock sources replica-identity", source.isEmpty() ? "`" : " " + source + "`"));
+                        "",
+                        "`penstock sources replica-identity",
+                        (source.isEmpty() ? "" : " " + source)
+                                + (traits.contains(Trait.NEEDS_OWNER) ? " --as OWNER`" : "`")));
     }
 
     private String otherTables() {

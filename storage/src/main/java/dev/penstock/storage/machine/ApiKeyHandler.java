@@ -81,7 +81,8 @@ final class ApiKeyHandler {
         if (old.revision() != c.revision() || old.revision() == entry.index) {
             return new Rejected(
                     Rejection.KEY_CHANGED,
-                    "expected revision " + old.revision() + " of key '" + c.id() + "', but got " + c.revision());
+                    "expected revision " + old.revision() + " of key '" + c.id() + "', but got " + c.revision()
+                            + "; repeat the request");
         }
         boolean overlaps = c.overlapMillis() > 0;
         long until = overlaps ? entry.after(c.overlapMillis()) : 0;

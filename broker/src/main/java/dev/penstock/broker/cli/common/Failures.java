@@ -95,8 +95,9 @@ public final class Failures {
         String request = refusal.requestId().isEmpty() ? "" : " (request " + refusal.requestId() + ")";
         // The lines after the first show an expression with its fault: nothing is to stand behind them.
         String[] lines = refusal.detail().split("\n", 2);
-        String first =
-                refusal.code().equals("RISK_NOT_ACCEPTED") ? new RepeatedCommand(arguments).in(lines[0]) : lines[0];
+        String first = List.of("RISK_NOT_ACCEPTED", "INVALID_REQUEST").contains(refusal.code())
+                ? new RepeatedCommand(arguments).in(lines[0])
+                : lines[0];
         return first + " [" + refusal.code() + "]" + request + (lines.length > 1 ? "\n" + lines[1] : "");
     }
 

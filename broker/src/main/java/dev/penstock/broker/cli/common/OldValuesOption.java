@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /**
@@ -96,20 +97,17 @@ public final class OldValuesOption {
      */
     public void take(Session session, List<Step> steps, String refusal) {
         Optional<Terminal> person = session.cli().terminal().get();
+        if (!given && person.isEmpty()) {
+            throw new CommandFailed(ExitCode.USAGE, refusal + offer(steps, refusal), "");
+        }
         // It comes first, because it has the other ways out, such as naming only the actions that need no old values.
-        if (!given && person.isPresent()) {
+        if (!given) {
             refusal.lines().forEach(line -> say(session.err(), line));
-        } else if (!given) {
-            Failures.print(session.err(), refusal, "");
         }
         show(session.err(), steps);
         requireOwner(steps, given ? refusal : "");
         if (!given) {
-            String answer = person.orElseThrow(() -> new CommandFailed(
-                            ExitCode.USAGE,
-                            "",
-                            "to run the statements above and go on, repeat this command with --old-values"))
-                    .ask("Run this, and go on? [y/N] ");
+            String answer = person.orElseThrow().ask("Run this, and go on? [y/N] ");
             if (!answer.strip().matches("(?i)y(es)?")) {
                 throw new CommandFailed(ExitCode.FAILURE, "not confirmed, so the replica identity stays as it is", "");
             }
@@ -118,6 +116,24 @@ public final class OldValuesOption {
             session.client().sources().databases().setFullIdentity(step.source, step.tables, null, false);
             say(session.err(), "New changes of " + String.join(", ", step.tables) + " have their old values.");
         }
+    }
+
+    /** Returns the line that a script gets after the refusal, unless that has the owner's statements already. */
+    private static String offer(List<Step> steps, String refusal) {
+        if (steps.stream().noneMatch(step -> step.dryRun.needsOwner())) {
+            return steps.stream()
+                    .map(step -> step.dryRun.cost())
+                    .collect(Collectors.joining(
+                            " ",
+                            "\nOr: Add --old-values, which gives the tables REPLICA IDENTITY FULL and goes on. ",
+                            ""));
+        }
+        List<String> statements = steps.stream()
+                .flatMap(step -> step.dryRun.statements().stream())
+                .toList();
+        return statements.stream().allMatch(refusal::contains)
+                ? ""
+                : "\nOr: Run this as the owner of the tables: `" + String.join("; ", statements) + "`";
     }
 
     private static void say(PrintWriter out, String text) {

@@ -148,7 +148,7 @@ public final class BackfillCommand extends ParentCommand {
                     .distinct()
                     .toList();
             if (group == null && !copies.isEmpty()) {
-                session.err().println(BackfillNotice.onlyFor(copies, name));
+                session.err().println(BackfillNotice.onlyFor(copies, name, table));
             }
             if (!waits) {
                 print(session, started);

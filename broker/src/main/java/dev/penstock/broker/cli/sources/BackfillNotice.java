@@ -7,6 +7,7 @@ import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.client.BackfillPreview;
 import dev.penstock.client.PenstockException;
+import dev.penstock.storage.model.TableArgument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +31,10 @@ final class BackfillNotice {
         return !accepted.isEmpty();
     }
 
-    static String onlyFor(List<String> recipients, String source) {
+    static String onlyFor(List<String> recipients, String source, String table) {
         return "only these get the rows: " + String.join(", ", recipients)
-                + "; for another consumer, run `penstock backfill start TABLE --source " + source + " --group NAME`";
+                + "; for another consumer, run `penstock backfill start " + TableArgument.of(table) + " --source "
+                + source + " --group NAME`";
     }
 
     /** Fails if a person has seen the recipients and does not agree. */

@@ -14,6 +14,7 @@ import dev.penstock.client.DatabaseTables;
 import dev.penstock.client.Databases;
 import dev.penstock.client.Sources;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.TableArgument;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -191,9 +192,9 @@ final class SourceTableCommands {
                 session.out().println("the source stores these tables, which were published already");
             } else {
                 applied.forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
-                session.err()
-                        .println(
-                                "penstock backfill start TABLE --group NAME sends a consumer the rows that exist already.");
+                tables.forEach(table -> session.err()
+                        .println("`penstock backfill start " + TableArgument.of(table) + " --source " + source
+                                + " --group NAME` sends a consumer the rows that exist already."));
             }
             session.client().groups().stream()
                     .filter(group -> group.stream().equals(source)

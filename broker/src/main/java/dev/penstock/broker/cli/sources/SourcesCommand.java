@@ -159,7 +159,9 @@ public final class SourcesCommand extends ParentCommand {
                     .toList();
             session.out()
                     .println(
-                            names.isEmpty() ? "no consumer selects these rows" : BackfillNotice.onlyFor(names, source));
+                            names.isEmpty()
+                                    ? "no consumer selects these rows"
+                                    : BackfillNotice.onlyFor(names, source, "*.*"));
         }
     }
 }

@@ -174,10 +174,16 @@ public final class FormerDefaults {
             return Optional.empty();
         }
         List<String> tables = one.tablesOfSource();
-        String list = tables.isEmpty() || tables.size() > MOST_TABLES
-                ? "TABLE"
-                : tables.stream().map(Words::tableArgument).collect(Collectors.joining(" --table "));
-        return Optional.of(one.update("--table " + list, "--table '*.*'"));
+        Advice advice = one.update(
+                tables.stream()
+                        .map(table -> "--table " + Words.tableArgument(table))
+                        .collect(Collectors.joining(" ")),
+                "--table '*.*'");
+        return Optional.of(
+                tables.isEmpty() || tables.size() > MOST_TABLES
+                        ? new Advice(
+                                "name the tables that it is to get, with --table or in 'filter.tables'", advice.keep())
+                        : advice);
     }
 
     /** A copy stores no old values, unless its format or its body has them. */

@@ -55,7 +55,8 @@ record Rotations(SinkDestinations destinations) {
                 throw new Refused(
                         ErrorCode.GROUP_CHANGED,
                         "give the file the present value of '" + name + "', because it has one that was rotated away."
-                                + " To return to that one on purpose, set it with `penstock sinks update`");
+                                + " To return to that one on purpose, set it with `penstock sinks update " + sink.name()
+                                + (name.contains(".") ? "" : " --" + name.replace('_', '-') + "-file FILE") + "`");
             }
         });
     }

@@ -51,7 +51,8 @@ public final class SentTables {
     private static String refusal(ConsumerKind kind, List<String> tables) {
         String first = tables.isEmpty() || tables.size() > MOST_ADVISED
                 ? "Name its tables with --table, or in 'filter.tables'.\n"
-                : "Name its tables, and leave out those that it is not to get: " + advice(tables) + "\n";
+                : "Name its tables (in a file or a request, in 'filter.tables'), and leave out those that it is not to get: `"
+                        + options(tables) + "`\n";
         return first + "For all tables, also later ones: " + advice(ALL) + "\n"
                 + "A " + kind.word()
                 + " must name its tables, because it would otherwise send out each table that is added to the source.\n"
@@ -63,12 +64,15 @@ public final class SentTables {
                 + "An archive has the whole stream, so it sends out each table that is added to the source.";
     }
 
+    private static String options(List<String> tables) {
+        return tables.stream()
+                .map(table -> "--table " + Words.tableArgument(table))
+                .collect(Collectors.joining(" "));
+    }
+
     private static String advice(List<String> tables) {
         ArrayNode member = JsonNodeFactory.instance.arrayNode();
         tables.forEach(member::add);
-        return tables.stream()
-                        .map(table -> "--table " + Words.tableArgument(table))
-                        .collect(Collectors.joining(" ")) + " (in a file or a request, \"filter\": {\"tables\": "
-                + member + "})";
+        return options(tables) + " (in a file or a request, \"filter\": {\"tables\": " + member + "})";
     }
 }

@@ -136,8 +136,9 @@ public final class SinkRules {
                                 + ", so its destination may lack changes.",
                         "A copy, a search index or a cache is reconciled by itself, or with `penstock sinks verify "
                                 + name
-                                + " --repair`, which ends this alert. For another destination, run `penstock backfill start SCHEMA.TABLE --group "
-                                + name + "`, which deletes no rows, and then `penstock sinks accept-gap " + name + "`.")
+                                + " --repair`, which ends this alert. For another destination, run `penstock backfill start '*.*' --source "
+                                + group.stream() + " --group " + name
+                                + "`, which deletes no rows, and then `penstock sinks accept-gap " + name + "`.")
                 .since(group.sink().orElseThrow().gapWallMillis().orElse(0));
     }
 

@@ -170,9 +170,11 @@ public final class DocumentService implements AutoCloseable {
                                 ErrorCode.DOCUMENTS_CONFLICT,
                                 ofTimers
                                         ? "the timer '" + wanted.name()
-                                                + "' has another definition; `penstock timers update` changes it"
+                                                + "' has another definition; `penstock timers update " + wanted.name()
+                                                + "` changes it"
                                         : "the documents '" + wanted.name()
-                                                + "' have another definition; `penstock documents update` changes it");
+                                                + "' have another definition; `penstock documents update "
+                                                + wanted.name() + "` changes it");
                     }
                     return put(wanted, before, false, /* namesAccept= */ true);
                 })

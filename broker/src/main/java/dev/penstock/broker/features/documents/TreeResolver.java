@@ -267,8 +267,9 @@ public final class TreeResolver {
         List<String> known = table.columnNames();
         for (String column : columns) {
             if (!known.contains(column)) {
-                throw refused(table.name().text() + " has no column '" + Excerpt.of(column) + "'"
-                        + hint(Excerpt.of(column), known, "it has "));
+                String hint = hint(Excerpt.of(column), known, "it has ");
+                throw refused(table.name().text() + " has no column '" + Excerpt.of(column) + "'" + hint
+                        + (hint.endsWith("?") ? "" : ". If a migration is about to add it, run that first"));
             }
         }
     }

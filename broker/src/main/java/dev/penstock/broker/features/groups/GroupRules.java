@@ -14,7 +14,11 @@ import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.expressions.settings.AcceptedRisks;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -26,14 +30,16 @@ public final class GroupRules {
 
     private GroupRules() {}
 
-    public static List<GroupRule> all(ClusterView view) {
+    public static List<GroupRule> all(ClusterView view, Map<String, PublicationFacts> publications) {
         return List.of(
                 new GroupRule(
                         AlertCode.MESSAGES_LOST,
                         group -> group.lost() > 0 && view.wallMillis() - group.lostWallMillis() < LOSS_SHOWN_MILLIS,
                         GroupRules::lost),
                 new GroupRule(
-                        AlertCode.NAMES_UNPUBLISHED, group -> !group.missing().isEmpty(), GroupRules::missing),
+                        AlertCode.NAMES_UNPUBLISHED,
+                        group -> !group.missing().isEmpty(),
+                        group -> missing(group, publications.getOrDefault(group.stream(), PublicationFacts.UNKNOWN))),
                 new GroupRule(
                         AlertCode.RISK_NOT_ACCEPTED,
                         group -> !group.unsent().hazards().isEmpty(),
@@ -61,13 +67,23 @@ public final class GroupRules {
                 .since(group.lostWallMillis());
     }
 
-    private static Finding missing(Group group) {
+    private static Finding missing(Group group, PublicationFacts publication) {
+        Map<String, PublicationFacts.Unpublished> existing = publication.unpublished();
+        Optional<String> addable = group.missing().stream()
+                .filter(name -> existing.containsKey(name) && existing.get(name).kind() == PublicationFacts.Kind.TABLE)
+                .findFirst();
+        String cure = addable.map(table -> "Publish the table with `penstock sources add-table " + group.stream() + " "
+                        + Words.tableArgument(TableName.parse(table).exactText()) + "`, or correct the group")
+                .orElse(
+                        group.unsent().accepted().contains(Risk.UNKNOWN_NAMES)
+                                ? "If it only waits for its migration, the alert ends when these names are published. Otherwise correct the group or the publication"
+                                : "Correct the group or the publication");
         return new Finding(
                 AlertCode.NAMES_UNPUBLISHED,
                 group.subject(),
                 "The " + Words.called(group) + " names tables or columns that source " + group.stream()
                         + " does not publish: " + Words.names(group.missing()) + ".",
-                "Correct the group or the publication; `penstock groups show " + group.name() + "` has the details."
+                cure + "; `penstock groups show " + group.name() + "` has the details."
                         + " After you correct the group, a seek brings back the events that it has passed."
                         + " What was not published is not in the stream, and needs a backfill.");
     }
@@ -77,10 +93,13 @@ public final class GroupRules {
         List<Hazard> hazards = group.unsent().hazards();
         String risks = hazards.stream().map(one -> one.risk().word()).distinct().collect(Collectors.joining(","));
         String cure = hazards.stream()
-                .flatMap(one -> one.needsFullIdentity().stream())
+                .filter(one -> !one.needsFullIdentity().isEmpty())
                 .findFirst()
-                .map(table -> "Run `penstock sources replica-identity --table " + Words.tableArgument(table) + " "
-                        + group.stream() + "`. ")
+                .map(one -> one.sqlOfOwner()
+                        .map(sql -> "Run `" + sql + "` as the owner of the tables. ")
+                        .orElse("Run `penstock sources replica-identity --table "
+                                + Words.tableArgument(one.needsFullIdentity().getFirst()) + " " + group.stream()
+                                + "`. "))
                 .orElse("");
         List<Risk> acceptable = hazards.stream()
                 .filter(one -> one.acceptable() == Hazard.Acceptable.YES)

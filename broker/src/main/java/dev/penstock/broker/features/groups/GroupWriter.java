@@ -132,6 +132,9 @@ public final class GroupWriter {
             GroupFilter.compile(config);
             StreamState of = Streams.named(stream, state, view);
             if (view.group(name).isEmpty()) {
+                if (config.queue().isEmpty()) {
+                    UnclaimedRules.requireNotAwaited(view, name);
+                }
                 GroupEnd.of(config).ifPresent(end -> end.requireFrom(of, positions.inside(view, of, start)));
             }
             // A repeated request must find the same group, whatever the cluster has recorded in it since.

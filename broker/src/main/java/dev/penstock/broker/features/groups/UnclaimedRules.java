@@ -5,6 +5,8 @@ import dev.penstock.base.alerts.Finding;
 import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.Subject;
 import dev.penstock.base.alerts.Words;
+import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Refused;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
@@ -55,17 +57,43 @@ public final class UnclaimedRules {
 
     public static List<Finding> evaluate(StateSurvey state) {
         return state.unclaimed().entrySet().stream()
-                .map(stream -> new Finding(
-                        AlertCode.QUEUE_MISSING,
-                        new Subject(Subject.Kind.STREAM, stream.getKey()),
-                        "Stream " + stream.getKey() + " has messages for queues that it does not have: "
-                                + Words.names(stream.getValue().stream()
-                                        .map(UnclaimedRules::described)
-                                        .toList())
-                                + ".",
-                        "Create each queue on this stream, and it gets its messages. If a name is wrong, correct the sender, then"
-                                + " create that queue, empty it and delete it."))
+                .map(
+                        stream -> new Finding(
+                                AlertCode.QUEUE_MISSING,
+                                new Subject(Subject.Kind.STREAM, stream.getKey()),
+                                "Stream " + stream.getKey() + " has messages for queues that it does not have: "
+                                        + Words.names(stream.getValue().stream()
+                                                .map(UnclaimedRules::described)
+                                                .toList())
+                                        + ".",
+                                stream.getValue().stream()
+                                                .filter(one -> one.canBeClaimed(_ -> false))
+                                                .findFirst()
+                                                .map(one -> creation(one.queue(), stream.getKey()) + ". ")
+                                                .orElse("")
+                                        + "Each queue that you create on this stream gets its messages, unless another consumer has its name."
+                                        + " If a name is wrong, correct the sender, then create that queue, empty it and delete it."))
                 .toList();
+    }
+
+    /** Throws {@link Refused} if messages wait for a queue with this name, which another consumer with it would prevent. */
+    static void requireNotAwaited(MachineView view, String name) {
+        for (StreamState stream : view.streams()) {
+            if (view.unclaimed(stream.id()).stream()
+                    .anyMatch(one -> one.queue().equals(name) && one.canBeClaimed(_ -> false))) {
+                throw new Refused(
+                        ErrorCode.INVALID_REQUEST,
+                        creation(name, stream.name()) + "\nReason: messages wait for a queue named " + name
+                                + ". A consumer of changes would not get them, and would take the name.\nOr: Give this consumer another name.");
+            }
+        }
+    }
+
+    private static String creation(String queue, String stream) {
+        return "Create the queue " + queue + " on the console's page Groups, or with `curl -s \"${PENSTOCK_URL%%,*}\""
+                + " -H \"Authorization: Bearer $PENSTOCK_TOKEN\" -H 'X-Amz-Target: AmazonSQS.CreateQueue'"
+                + " -H 'Content-Type: application/x-amz-json-1.0' -d '{\"QueueName\":\"" + queue
+                + "\",\"tags\":{\"penstock:stream\":\"" + stream + "\"}}'`";
     }
 
     private static String described(UnclaimedMessages messages) {

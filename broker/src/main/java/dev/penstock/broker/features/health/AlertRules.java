@@ -42,7 +42,7 @@ public final class AlertRules {
         findings.addAll(TimerRules.evaluate(state));
         findings.addAll(Leftover.limited(state.formerDefaults(), view));
         Stream.of(
-                        GroupRules.all(view),
+                        GroupRules.all(view, state.publications()),
                         DeadLetterRules.all(),
                         SinkRules.all(),
                         VerificationRules.all(),

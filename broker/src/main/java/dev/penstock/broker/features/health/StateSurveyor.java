@@ -223,7 +223,7 @@ public final class StateSurveyor {
                             Optional.ofNullable(sinks.get(group.name())),
                             new StateSurvey.Unsent(
                                     needs.hazards(),
-                                    needs.hazards().isEmpty() ? Set.of() : AcceptedRisks.of(group.config()),
+                                    needs.equals(GroupNeeds.MET) ? Set.of() : AcceptedRisks.of(group.config()),
                                     unsent),
                             Optional.ofNullable(unused.get(group.id())),
                             awaitedPast(view, group, sinks.containsKey(group.name())));

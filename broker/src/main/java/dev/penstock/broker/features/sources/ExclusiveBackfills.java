@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.alerts.Words;
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
@@ -16,7 +17,9 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
@@ -73,13 +76,28 @@ public final class ExclusiveBackfills {
         try (MachineView view = state.openView()) {
             GroupState group = reader(view, source, name);
             return target(view, group, tables, where)
-                    .orElseThrow(() -> new Refused(
-                            ErrorCode.INVALID_REQUEST,
-                            "group '" + name + "' would get no row, because "
-                                    + (GroupEnd.of(group.config()).isPresent()
-                                            ? "it has an end"
-                                            : "its filter leaves out the table or the action read")));
+                    .orElseThrow(() -> new Refused(ErrorCode.INVALID_REQUEST, withoutRows(group, tables)));
         }
+    }
+
+    private static String withoutRows(GroupState group, List<String> tables) {
+        String reason = "group '" + group.name() + "' would get no row, because ";
+        if (GroupEnd.of(group.config()).isPresent()) {
+            return reason + "it has an end";
+        }
+        EventFilter filter = group.config().filter();
+        TableFilter selected = new TableFilter(filter.tables());
+        if (!filter.tables().isEmpty() && tables.stream().map(TableName::parse).noneMatch(selected::wants)) {
+            return "Name one of its tables: " + Words.names(filter.tables()) + "\nReason: " + reason
+                    + "its filter leaves out " + Words.names(tables) + ".";
+        }
+        if (!filter.actions().isEmpty() && !filter.actions().contains(Action.READ.word())) {
+            return "If it is to act on existing rows too, first run `penstock groups update " + group.name()
+                    + " --action " + String.join(",", filter.actions()) + ",read`\nReason: " + reason
+                    + "its filter leaves out the action read, which existing rows have.";
+        }
+        return reason + "its filter selects no existing row of " + Words.names(tables)
+                + "; such a row has the action read and no changes";
     }
 
     /** Returns a target for each consumer that selects one of the tables and that a request can name. */

@@ -61,7 +61,7 @@ public final class NamedTables {
     public CompletableFuture<List<String>> add(String name, List<String> tables, Optional<SourceDoctor.Account> as) {
         return threads.run(() -> service.doctor().publishing(sources.named(name).config(), tables))
                 .thenCompose(statements -> addNames(name, tables)
-                        .thenCompose(named -> service.doctor().publish(name, statements, as)))
+                        .thenCompose(named -> service.doctor().publish(name, tables, statements, as)))
                 .thenCompose(applied -> threads.run(() -> setups.withPatterns(name, tables))
                         .thenCompose(change -> change.map(
                                         wanted -> service.store(wanted).thenCompose(service::followed))

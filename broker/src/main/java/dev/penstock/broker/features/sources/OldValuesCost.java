@@ -24,23 +24,32 @@ public final class OldValuesCost {
 
     /** Names the most expensive tables first. */
     public static String of(List<WalEstimate> estimates) {
-        Stream<String> tables = estimates.stream()
+        List<WalEstimate> known = estimates.stream()
+                .filter(one -> one.bytesPerChange().isPresent())
+                .toList();
+        List<String> unknown = estimates.stream()
+                .filter(one -> one.bytesPerChange().isEmpty())
+                .map(WalEstimate::table)
+                .toList();
+        Stream<String> lacking = unknown.isEmpty()
+                ? Stream.empty()
+                : Stream.of("There is no estimate for " + Words.names(unknown) + ", because "
+                        + (unknown.size() == 1 ? "it is empty or has" : "they are empty or have")
+                        + " no statistics yet, which ANALYZE makes.");
+        Stream<String> tables = known.stream()
                 .sorted(Comparator.comparingLong(one -> -one.bytesPerDay().orElse(0)))
                 .limit(MAX_TABLES)
                 .map(OldValuesCost::of);
-        Stream<String> others = estimates.size() > MAX_TABLES
-                ? Stream.of("There are " + Words.count(estimates.size() - MAX_TABLES, "more table") + ".")
+        Stream<String> others = known.size() > MAX_TABLES
+                ? Stream.of("There are " + Words.count(known.size() - MAX_TABLES, "more table") + ".")
                 : Stream.empty();
-        return Stream.of(Stream.of(IN_GENERAL), tables, others)
+        return Stream.of(Stream.of(IN_GENERAL), tables, others, lacking)
                 .flatMap(some -> some)
                 .collect(Collectors.joining(" "));
     }
 
     private static String of(WalEstimate table) {
-        if (table.bytesPerChange().isEmpty()) {
-            return "There is no estimate for " + table.table()
-                    + ", because it is empty or has no statistics yet, which ANALYZE makes.";
-        }
+
         String each = "For " + table.table() + " that is about "
                 + size(table.bytesPerChange().getAsLong()) + " more WAL each time"
                 + (table.toastBytes() > 0

@@ -175,10 +175,10 @@ public final class OldValuesService implements AutoCloseable {
                         .orElse(source),
                 List.of("BEGIN; " + advice.sql() + "; COMMIT"));
         if (!result.refused().isEmpty()) {
-            throw new Refused(
-                    ErrorCode.SOURCE_CONFLICT,
-                    result.refused().getFirst().detail() + "; the owner of the tables can run " + advice.sql()
-                            + ", or give that role in 'as' (penstock sources replica-identity --as)");
+            String detail = result.refused().getFirst().detail();
+            throw (as.isEmpty() && advice.needsOwner()) || OwnerAdvice.isNeededFor(detail)
+                    ? OwnerAdvice.refusal("the owner of the tables", advice.statements(), detail)
+                    : new Refused(ErrorCode.SOURCE_CONFLICT, detail + "; the statements were " + advice.sql());
         }
         LOG.info("Source {}: ran {} on request", source.name(), advice.sql());
     }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Examines and fixes the database of a source, or of one that is yet to be added. It runs only statements that the doctor
@@ -121,37 +122,49 @@ public final class SourceDoctor {
     }
 
     /** Runs the statements of {@link #publishing}, all or none, and completes with them. */
-    CompletableFuture<List<String>> publish(String source, List<String> statements, Optional<Account> as) {
-        return threads.run(() -> run(sources.named(source).config(), statements, as, false));
+    CompletableFuture<List<String>> publish(
+            String source, List<String> tables, List<String> statements, Optional<Account> as) {
+        return threads.run(() -> run(sources.named(source).config(), tables, statements, as, false));
     }
 
     /** @param rollsBack true to find out only whether Postgres accepts the statements */
     List<String> publish(SourceConfig source, List<String> tables, Optional<Account> as, boolean rollsBack) {
-        return run(source, publishing(source, tables), as, rollsBack);
+        return run(source, tables, publishing(source, tables), as, rollsBack);
     }
 
     /** Returns the statements that add the tables to the source's publication. Blocks. */
     List<String> publishing(SourceConfig source, List<String> tables) {
         SourceSetups.checkTables(tables);
-        return publishing(databases.examine(
-                source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false));
+        return publishing(examineWith(source, tables));
     }
 
-    private List<String> run(SourceConfig source, List<String> statements, Optional<Account> as, boolean rollsBack) {
-        applyTogether(source, statements, as, rollsBack, "the owner of the tables and of the publication", "add-table");
+    private Report examineWith(SourceConfig source, List<String> tables) {
+        return databases.examine(
+                source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false);
+    }
+
+    /** Returns the statements that let the source's role read the tables. */
+    private List<String> grants(SourceConfig source, List<String> tables) {
+        return examineWith(source, tables).findings().stream()
+                .filter(finding -> finding.check() == Check.SELECT_PRIVILEGE)
+                .flatMap(finding -> finding.fix().sql().stream())
+                .toList();
+    }
+
+    private List<String> run(
+            SourceConfig source,
+            List<String> tables,
+            List<String> statements,
+            Optional<Account> as,
+            boolean rollsBack) {
+        applyTogether(source, statements, as, rollsBack, () -> grants(source, tables));
         return statements;
     }
 
     /** Runs the statements that give a table of the publication another list of columns. */
     CompletableFuture<List<String>> listColumns(String source, List<String> statements, Optional<Account> as) {
         return threads.run(() -> {
-            applyTogether(
-                    sources.named(source).config(),
-                    statements,
-                    as,
-                    false,
-                    "the owner of the table and of the publication",
-                    "include-column");
+            applyTogether(sources.named(source).config(), statements, as, false, List::of);
             return statements;
         });
     }
@@ -177,24 +190,27 @@ public final class SourceDoctor {
         }
     }
 
-    /** @param command of {@code penstock sources}, with which the owner can run the statements */
+    /** @param grants returns what an owner who runs the statements must also run */
     private void applyTogether(
             SourceConfig source,
             List<String> statements,
             Optional<Account> as,
             boolean rollsBack,
-            String owner,
-            String command) {
+            Supplier<List<String>> grants) {
         if (statements.isEmpty()) {
             return;
         }
         String sql = String.join("; ", statements);
         FixResult result = apply(source, List.of("BEGIN; " + sql + (rollsBack ? "; ROLLBACK" : "; COMMIT")), as);
         if (!result.refused().isEmpty()) {
-            throw new Refused(
-                    ErrorCode.SOURCE_CONFLICT,
-                    result.refused().get(0).detail() + "; " + owner + " can run " + sql
-                            + ", or give that role in 'as' (penstock sources " + command + " --as)");
+            String detail = result.refused().getFirst().detail();
+            throw OwnerAdvice.isNeededFor(detail)
+                    ? OwnerAdvice.refusal(
+                            "a superuser or the owner of the tables and of the publication",
+                            Stream.concat(grants.get().stream(), statements.stream())
+                                    .toList(),
+                            detail)
+                    : new Refused(ErrorCode.SOURCE_CONFLICT, detail + "; the statements were " + sql);
         }
     }
 

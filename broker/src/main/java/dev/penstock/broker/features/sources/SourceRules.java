@@ -9,10 +9,12 @@ import dev.penstock.base.alerts.Words;
 import dev.penstock.base.status.SourceMeasures;
 import dev.penstock.base.status.SourceProgress;
 import dev.penstock.base.status.SourceReport;
+import dev.penstock.base.text.ShellWord;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.LargeValues;
+import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -230,17 +232,23 @@ public final class SourceRules {
                 .flatMap(table -> table.getValue().stream().map(column -> table.getKey() + "." + column))
                 .sorted()
                 .toList();
-        return columns.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Finding(
-                        AlertCode.COLUMNS_UNPUBLISHED,
-                        Subject.source(name),
-                        "Events of source " + name
-                                + " lack columns that were added or altered after its publication listed the columns of their table: "
-                                + Words.names(columns) + ".",
-                        "To publish one, run `penstock sources include-column " + name
-                                + " --table SCHEMA.TABLE --column NAME`. To keep it out, run `penstock sources exclude-column "
-                                + name + " --table SCHEMA.TABLE --column NAME`."));
+        Optional<String> first = new TreeMap<>(byTable)
+                .entrySet().stream()
+                        .flatMap(table -> table.getValue().stream()
+                                .sorted()
+                                .map(column -> name + " --table "
+                                        + Words.tableArgument(
+                                                TableName.parse(table.getKey()).exactText()) + " --column "
+                                        + ShellWord.of(column).orElse("NAME")))
+                        .findFirst();
+        return first.map(arguments -> new Finding(
+                AlertCode.COLUMNS_UNPUBLISHED,
+                Subject.source(name),
+                "Events of source " + name
+                        + " lack columns that were added or altered after its publication listed the columns of their table: "
+                        + Words.names(columns) + ".",
+                "If every reader of its table may get the column, run `penstock sources include-column " + arguments
+                        + "`. To keep it out, run `penstock sources exclude-column " + arguments + "`."));
     }
 
     private static Optional<Finding> unreadValues(String name, List<String> causes) {
@@ -277,14 +285,14 @@ public final class SourceRules {
                 .toList();
         return recent.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                AlertCode.VALUES_OMITTED,
-                                Subject.source(name),
-                                "Events of source " + name + " lack values that would make them larger than 16 MiB: "
-                                        + String.join(", ", recent) + ".",
-                                "Let consumers read such a value from the database when `metadata.omitted` names it. If they do not need"
-                                        + " the column, leave it out with `penstock sources exclude-column " + name + " --table SCHEMA.TABLE --column NAME`."));
+                : Optional.of(new Finding(
+                        AlertCode.VALUES_OMITTED,
+                        Subject.source(name),
+                        "Events of source " + name + " lack values that would make them larger than 16 MiB: "
+                                + String.join(", ", recent) + ".",
+                        "Let consumers read such a value from the database when `metadata.omitted` names it. If they do not need"
+                                + " the column, leave it out with `penstock sources exclude-column " + name
+                                + " --table SCHEMA.TABLE --column NAME`."));
     }
 
     /** One finding of each code for each source, which names its first table. */

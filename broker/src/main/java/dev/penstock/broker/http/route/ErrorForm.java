@@ -39,7 +39,7 @@ public interface ErrorForm {
     private static HttpFailure translate(Refused refused) {
         String detail = String.valueOf(refused.getMessage());
         return switch (refused.code()) {
-            case OUTCOME_UNKNOWN, KEY_CHANGED -> new HttpFailure(refused.code(), detail + "; repeat the request");
+            case OUTCOME_UNKNOWN -> new HttpFailure(refused.code(), detail + "; repeat the request");
             case OFFSET_TRIMMED, OFFSET_ABANDONED ->
                 new HttpFailure(
                         refused.code(),

@@ -157,11 +157,13 @@ class FormerDefaultsTest {
 
         for (int left = warnings.size(); left > 0; left--) {
             // when
-            String[] command =
-                    PastedCommands.after(words, warnings.get(left - 1)).getFirst();
-            // This node has stored no tables that the command could name.
+            String warning = warnings.get(left - 1);
+            // This node has stored no tables that a command could name, so the user has to name one.
+            boolean namesTables = words.equals("To end") && warning.contains("name the tables that it is to get");
+            String[] command = PastedCommands.after(namesTables ? "To keep" : words, warning)
+                    .getFirst();
             succeed(Stream.of(command)
-                    .map(word -> word.replace("TABLE", "audit.log"))
+                    .map(word -> namesTables ? word.replace("*.*", "audit.log") : word)
                     .toArray(String[]::new));
 
             // then

@@ -64,7 +64,8 @@ class SentTablesTest {
     private CliRun advised(String command, String lineStart) {
         CliRun refused = cluster.run(command.split(" ", -1));
         assertThat(refused.exitCode()).as(refused.out()).isEqualTo(2);
-        Matcher line = Pattern.compile(lineStart + ".*?: (--.*?)( \\(in a file| \\[INVALID|\\R)")
+        Matcher line = Pattern.compile(
+                        lineStart + ".*?: (?:repeat the command with `)?(--.*?)(`| \\(in a file| \\[INVALID|\\R)")
                 .matcher(refused.err());
         assertThat(line.find()).as(refused.err()).isTrue();
         return cluster.run(Pattern.compile("'([^']*)'|\\S+")

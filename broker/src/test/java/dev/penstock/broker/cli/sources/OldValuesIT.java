@@ -194,6 +194,16 @@ class OldValuesIT {
         String create = "groups create theirs --table public.theirs --where record.amount~>~100";
         String full = "ALTER TABLE \"public\".\"theirs\" REPLICA IDENTITY FULL";
 
+        assertThat(script(create))
+                .contains("exit 2", "as the owner of the tables: `" + full)
+                .doesNotContain("replica-identity");
+        assertThat(script("sources replica-identity shop --table public.theirs"))
+                .containsSubsequence("Run this as the owner", full, "must be owner");
+        sql("reset role", "create table unread(id int primary key)");
+        assertThat(script("sources add-table shop public.unread"))
+                .containsSubsequence(
+                        "Run this as", "GRANT SELECT ON \"public\".\"unread\"", "ALTER PUBLICATION", "Reason:");
+        sql("reset role", "drop table unread");
         assertThat(script(create + " --old-values")).contains("exit 2", full, "as their owner");
         sql("reset role", full);
         assertThat(script(create)).contains("exit 0");

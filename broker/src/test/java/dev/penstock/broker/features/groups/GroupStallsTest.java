@@ -55,7 +55,7 @@ class GroupStallsTest extends OnOneGroup {
                 Unsent.NONE,
                 Optional.empty(),
                 OptionalLong.empty());
-        return GroupRules.all(cluster).stream()
+        return GroupRules.all(cluster, Map.of()).stream()
                 .flatMap(rule -> rule.evaluate(cluster, List.of(group)))
                 .map(found -> found.summary().whole())
                 .findFirst()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.client.GroupSpec;
 import dev.penstock.client.Sources;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.TestCluster;
@@ -187,6 +188,9 @@ class SendingIT {
         cluster.postgres().execute(emit.formatted("first"), emit.formatted("second"));
         await().untilAsserted(
                         () -> assertThat(cluster.get(0, "/v1/alerts")).contains("queue_missing", "early (2 messages)"));
+
+        assertThatThrownBy(() -> cluster.client().createGroup(GroupSpec.named("early")))
+                .hasMessageContainingAll("Create the queue early", "AmazonSQS.CreateQueue");
 
         String url = queue("early");
 

@@ -50,7 +50,7 @@ final class ActionWarnings {
                                     selection.asked.actions().contains(action.word())
                                             ? Hazard.Fix.of(
                                                     "Test for the action " + action.word() + " apart from the columns")
-                                            : selection.without(wantsRows, action))));
+                                            : otherActions(action))));
         }
         List<TableName> lacking = selection.worthAWarning(
                 aimedAt.stream().filter(table -> lacksIdentity(table, action)).toList(), aimedAt.size());
@@ -65,6 +65,13 @@ final class ActionWarnings {
                         "",
                         lacking)
                 .about(selection.ids("no identity", lacking, table -> List.of(action.word())))));
+    }
+
+    private Hazard.Fix otherActions(Action action) {
+        Hazard.Fix others = selection.without(wantsRows, action);
+        return others.equals(Hazard.Fix.NONE) && action != Action.TRUNCATE && !selection.filter.wants(Action.UPDATE)
+                ? Hazard.Fix.of("Name the action update", "--action", List.of(Action.UPDATE.word()))
+                : others;
     }
 
     /** Why no table's events of this action can match; empty if the expression excludes them on purpose. */

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Warnings about columns and old values that an expression reads and events do not have. Immutable. */
@@ -24,13 +25,17 @@ final class ColumnWarnings {
     }
 
     Stream<Warning> all() {
+        return readFrom().entrySet().stream().flatMap(read -> of(read.getKey(), read.getValue()));
+    }
+
+    private Map<RowMember, List<TableName>> readFrom() {
         Map<RowMember, List<TableName>> readFrom = new LinkedHashMap<>();
         for (TableName table : selection.tables) {
             for (RowMember member : selection.members(table)) {
                 readFrom.computeIfAbsent(member, first -> new ArrayList<>()).add(table);
             }
         }
-        return readFrom.entrySet().stream().flatMap(read -> of(read.getKey(), read.getValue()));
+        return readFrom;
     }
 
     private Stream<Warning> of(RowMember member, List<TableName> tables) {
@@ -66,7 +71,10 @@ final class ColumnWarnings {
         String what = member.part() == RowMember.Part.KEY ? "key column " : "column ";
         Optional<String> nearest = nearest(member, tables);
         return Warning.of(tables.stream()
-                .flatMap(table -> unpublished(table, member.column()).stream())
+                .flatMap(table ->
+                        unpublished(
+                                table, member.column(), subject.equals(member.text()) ? "the filter" : "key_columns")
+                                .stream())
                 .findFirst()
                 .map(hazard -> hazard.withCause(start + hazard.cause()))
                 .orElseGet(() -> Warning.unknownName(
@@ -82,10 +90,26 @@ final class ColumnWarnings {
     }
 
     private Hazard.Fix corrected(String subject, RowMember member, String column) {
-        String right = new RowMember(member.part(), column).text();
-        return subject.equals(member.text())
-                ? selection.inWhere("Write " + right, subject, right)
-                : Hazard.Fix.of("Write " + column);
+        if (!subject.equals(member.text())) {
+            return Hazard.Fix.of("Write " + column);
+        }
+        // The advice for each misspelt column corrects the others too.
+        Map<String, String> corrections = new TreeMap<>();
+        readFrom().entrySet().stream()
+                .filter(read -> read.getValue().stream().noneMatch(table -> exists(table, read.getKey()))
+                        && !Selection.isOfMessages(read.getKey()))
+                .limit(FilterWarnings.MAX_WARNINGS)
+                .forEach(read -> nearest(read.getKey(), read.getValue())
+                        .ifPresent(name -> corrections.put(
+                                read.getKey().text(),
+                                new RowMember(read.getKey().part(), name).text())));
+        corrections.put(subject, new RowMember(member.part(), column).text());
+        return selection.inWhere("Write " + String.join(" and ", corrections.values()), corrections);
+    }
+
+    private boolean exists(TableName table, RowMember member) {
+        return selection.has(table, member)
+                || unpublished(table, member.column(), "").isPresent();
     }
 
     private Optional<String> nearest(RowMember member, List<TableName> tables) {
@@ -98,12 +122,16 @@ final class ColumnWarnings {
                         .toList());
     }
 
-    /** Why a column that exists is not published; empty if it does not exist. */
-    private Optional<Hazard> unpublished(TableName table, String column) {
+    /**
+     * Why a column that exists is not published; empty if it does not exist.
+     *
+     * @param place what names the column
+     */
+    private Optional<Hazard> unpublished(TableName table, String column, String place) {
         PublicationFacts publication = selection.published.facts();
         PublicationFacts.Table facts = publication.tables().get(table.text());
         if (facts != null && facts.generated().contains(column)) {
-            return Optional.of(Warning.unknownName(
+            return Optional.of(Warning.unpublishedName(
                     table.text(),
                     column,
                     "Postgres does not publish this generated column of " + table.text(),
@@ -113,24 +141,29 @@ final class ColumnWarnings {
         if (facts == null || !facts.unlisted().contains(column)) {
             return Optional.empty();
         }
+        // The column is likely to be a secret, so publishing it is never the first advice.
+        Hazard.Fix without = Hazard.Fix.of("Take " + column + " out of " + place);
         if (!facts.hasColumnList()) {
-            return Optional.of(Warning.unknownName(
-                    table.text(),
-                    column,
-                    "the source excludes this column of " + table.text(),
-                    "",
-                    "If the stream may have the column, run `penstock sources include-column " + Hazard.SOURCE
-                            + " --table " + TableArgument.of(table.exactText()) + " --column "
-                            + ShellWord.of(column).orElse("NAME") + "`"));
+            return Optional.of(Warning.unpublishedName(
+                            table.text(),
+                            column,
+                            "the source excludes this column of " + table.text(),
+                            "",
+                            "If every reader of the table may get the column, run `penstock sources include-column "
+                                    + Hazard.SOURCE
+                                    + " --table " + TableArgument.of(table.exactText()) + " --column "
+                                    + ShellWord.of(column).orElse("NAME") + "`")
+                    .fixedBy(without));
         }
         List<String> columns = new ArrayList<>(selection.columns(table));
         columns.add(column);
-        return Optional.of(Warning.unknownName(
-                table.text(),
-                column,
-                "the publication's column list of " + table.text() + " leaves it out",
-                publication.setColumnList(table.text(), columns),
-                ""));
+        return Optional.of(Warning.unpublishedName(
+                        table.text(),
+                        column,
+                        "the publication's column list of " + table.text() + " leaves it out",
+                        publication.setColumnList(table.text(), columns),
+                        "Publish the column, which every reader of the table then gets")
+                .fixedBy(without));
     }
 
     private Optional<Warning> oldValue(RowMember member, List<TableName> having) {

@@ -18,6 +18,7 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -237,13 +238,18 @@ final class Selection {
                 .findFirst()
                 .map(text -> Hazard.of(risk, cause, alternative.isEmpty() ? text : text + ". " + alternative))
                 .orElseGet(() -> new Hazard(
-                        risk,
-                        cause,
-                        IdentityAdvice.ofAll(
-                                        advice.stream().limit(MAX_TABLES_IN_SQL).toList())
-                                .sql(),
-                        alternative,
-                        wholes));
+                                risk,
+                                cause,
+                                IdentityAdvice.ofAll(advice.stream()
+                                                .limit(MAX_TABLES_IN_SQL)
+                                                .toList())
+                                        .sql(),
+                                alternative,
+                                wholes)
+                        .withTraits(
+                                advice.stream().anyMatch(IdentityAdvice::needsOwner)
+                                        ? Set.of(Hazard.Trait.NEEDS_OWNER)
+                                        : Set.of()));
     }
 
     /**
@@ -267,11 +273,22 @@ final class Selection {
 
     /** Returns the fix that corrects a part of the expression. It has the new expression only if that part stands in it as it is given. */
     Hazard.Fix inWhere(String sentence, String wrong, String right) {
-        Matcher found = Pattern.compile("(?<![\\w.])" + Pattern.quote(wrong) + "(?!\\w)")
-                .matcher(written.where());
-        return found.find() && (wrong.startsWith("'") || right.matches("[a-z.]+\\.[A-Za-z_]\\w*"))
-                ? Hazard.Fix.of(sentence, "--where", List.of(found.replaceAll(Matcher.quoteReplacement(right))))
-                : Hazard.Fix.of(sentence);
+        return inWhere(sentence, Map.of(wrong, right));
+    }
+
+    /** Does the same for several parts, each with its correction. */
+    Hazard.Fix inWhere(String sentence, Map<String, String> corrections) {
+        String where = written.where();
+        for (Map.Entry<String, String> one : corrections.entrySet()) {
+            Matcher found = Pattern.compile("(?<![\\w.])" + Pattern.quote(one.getKey()) + "(?!\\w)")
+                    .matcher(where);
+            if (!found.find()
+                    || !(one.getKey().startsWith("'") || one.getValue().matches("[a-z.]+\\.[A-Za-z_]\\w*"))) {
+                return Hazard.Fix.of(sentence);
+            }
+            where = found.replaceAll(Matcher.quoteReplacement(one.getValue()));
+        }
+        return Hazard.Fix.of(sentence, "--where", List.of(where));
     }
 
     /** Returns the fix that corrects one of the filter's tables. */

@@ -77,6 +77,10 @@ final class TableWarnings {
         return Warning.of(Warning.unknownName(table, "", cause, sql, alternative));
     }
 
+    private static Warning existing(String table, String cause, String sql, String alternative) {
+        return Warning.of(Warning.unpublishedName(table, "", cause, sql, alternative));
+    }
+
     private static Warning notFound(
             String text, String name, Optional<String> nearest, Function<String, Hazard.Fix> fix) {
         String whole = text + NameHints.didYouMean(nearest);
@@ -110,31 +114,31 @@ final class TableWarnings {
         // The guard has not looked at a table that is not published, but these commands ask it.
         return switch (found.kind()) {
             case TABLE ->
-                unknown(
+                existing(
                         table.text(),
                         name + " is not published",
                         "",
                         "Publish the table with `penstock sources add-table " + Hazard.SOURCE + " " + argument + "`");
             case UNLOGGED ->
-                unknown(
+                existing(
                         table.text(),
                         name + " is not published, because it is unlogged",
                         "",
                         "`penstock sources check --table " + argument + "` prints the SQL that helps");
             case NO_TABLE ->
-                unknown(
+                existing(
                         table.text(),
                         table.text() + " is a view or a foreign table, which Postgres cannot publish",
                         "",
                         "Name the tables from which " + table.text() + " gets its rows");
             case BY_PARTITIONS ->
-                unknown(
+                existing(
                         table.text(),
                         "the changes of " + name + " are published under the names of its partitions",
                         facts.alter() + " SET (publish_via_partition_root = true)",
                         "Name the partitions in the filter, or publish their changes under the name of the table");
             case BY_ROOT ->
-                unknown(
+                existing(
                                 table.text(),
                                 "the changes of the partition " + table.text()
                                         + " are published under the name of its partitioned table"

@@ -18,6 +18,7 @@ import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.PublicationFacts.Kind;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,9 +49,10 @@ public final class TransformNames {
     }
 
     /** @param untraceable the column that a rule is to hide, if its table has never been seen with it */
-    private record Finding(Doubt doubt, String text, Optional<String> untraceable) {
+    private record Finding(
+            Doubt doubt, String text, Optional<String> untraceable, Optional<RuleCorrection> correction) {
         Finding(Doubt doubt, String text) {
-            this(doubt, text, Optional.empty());
+            this(doubt, text, Optional.empty(), Optional.empty());
         }
     }
 
@@ -92,15 +94,27 @@ public final class TransformNames {
                         .toList();
     }
 
-    /** Returns the message for the first finding that is at least this doubtful, unless the transform allows it. */
+    /** Returns the message for the worst finding, if it is at least this doubtful, unless the transform allows it. */
     public Optional<String> refusal(Doubt least) {
         Doubt refused = transform.allowsUnknown() ? Doubt.FAILS : least;
         return findings.stream()
                 .filter(finding -> finding.doubt.compareTo(refused) >= 0)
-                .findFirst()
-                .map(finding -> finding.doubt == Doubt.FAILS
-                        ? finding.text
-                        : finding.text + "\nIf the name is right, add \"allow_unknown\":true to the transform.");
+                .max(Comparator.comparing(Finding::doubt))
+                .map(this::refusal);
+    }
+
+    /** With a mistyped name, {@code allow_unknown} would deliver the values that are to be hidden. */
+    private String refusal(Finding worst) {
+        if (worst.doubt.compareTo(Doubt.MISTYPED) < 0) {
+            return worst.text
+                    + "\nIf a migration is about to add this name, add --allow-unknown (in a file or a request, \"allow_unknown\":true).";
+        }
+        List<RuleCorrection> all = findings.stream()
+                .flatMap(finding -> finding.correction.stream())
+                .toList();
+        return worst.correction
+                .map(one -> one.advice(transform.columns(), all) + "\nReason: " + worst.text)
+                .orElse(worst.text);
     }
 
     private List<Finding> findings(Selection selection) {
@@ -131,22 +145,29 @@ public final class TransformNames {
     /** Finds the columns that the rules hide in their own table, and that the reader would get within documents. */
     private Stream<Finding> shownIn(DocumentDefinition documents, Selection selection) {
         DocumentTree root = documents.root();
-        Stream<String> ofRoot = hidden(root, selection)
+        Stream<Finding> ofRoot = hidden(root, selection)
                 .filter(column -> !hides(documents.table(), column))
-                .map(column -> root.table().text() + "." + column);
-        Stream<String> ofJoined = root.with().stream()
+                .map(column -> shownAs(column, root.table().text() + "." + column, documents));
+        Stream<Finding> ofJoined = root.with().stream()
                 .filter(member -> !hides(documents.table(), member.name()))
-                .flatMap(DocumentTree::all)
-                .flatMap(joined ->
-                        hidden(joined, selection).map(column -> joined.table().text() + "." + column));
-        return Stream.concat(ofRoot, ofJoined)
-                .distinct()
-                .map(column -> new Finding(
-                        Doubt.MISTYPED,
-                        "the transform hides " + column + ", but not within "
-                                + documents.table().text()
-                                + "; leave the column out of the definition of these " + root.noun()
-                                + ", because allow_unknown would deliver its values"));
+                .flatMap(member -> member.all()
+                        .flatMap(joined -> hidden(joined, selection)
+                                .map(column ->
+                                        shownAs(member.name(), joined.table().text() + "." + column, documents))));
+        return Stream.concat(ofRoot, ofJoined).distinct();
+    }
+
+    /** @param member that of the documents which has the column */
+    private static Finding shownAs(String member, String column, DocumentDefinition documents) {
+        return new Finding(
+                Doubt.MISTYPED,
+                "the transform hides " + column + ", but not within "
+                        + documents.table().text()
+                        + "; exclude it there too, or leave it out of the definition of these "
+                        + documents.root().noun(),
+                Optional.empty(),
+                Optional.of(new RuleCorrection(
+                        ColumnRules.Kind.EXCLUDE, documents.table().exactText(), "", member)));
     }
 
     private Stream<String> hidden(DocumentTree tree, Selection selection) {
@@ -204,7 +225,9 @@ public final class TransformNames {
                     return new Finding(
                             nearest.isPresent() ? Doubt.MISTYPED : withoutHint,
                             text + NameHints.didYouMean(nearest),
-                            rule.tables().name().filter(table -> hides).map(table -> table.text() + "." + column));
+                            rule.tables().name().filter(table -> hides).map(table -> table.text() + "." + column),
+                            nearest.map(right -> new RuleCorrection(
+                                    rule.kind(), rule.tables().text(), column, right)));
                 });
     }
 

@@ -4,6 +4,7 @@ import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,6 +27,11 @@ public record Warning(String text, Optional<Hazard> hazard) {
         return new Hazard(Risk.UNKNOWN_NAMES, cause, sql, alternative, List.of())
                 .about("name", table, column)
                 .with(Hazard.Acceptable.UNTIL_MIGRATION);
+    }
+
+    /** Does the same for a name that the database has. */
+    static Hazard unpublishedName(String table, String column, String cause, String sql, String alternative) {
+        return unknownName(table, column, cause, sql, alternative).withTraits(Set.of(Hazard.Trait.NAME_EXISTS));
     }
 
     /** Returns the warning with another hazard, if it has one. */

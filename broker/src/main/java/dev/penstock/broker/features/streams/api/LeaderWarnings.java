@@ -36,6 +36,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The warnings of a filter and a transform, for a request that any node serves itself. Only the leader knows the publication. A node that
@@ -117,6 +119,10 @@ public final class LeaderWarnings {
                             .valueStream()
                             .map(risk -> RecordReader.readPart(RefusedRisk.class, risk)
                                     .hazard(risk.path("options").asText())
+                                    .withTraits(Stream.of(Hazard.Trait.values())
+                                            .filter(trait ->
+                                                    risk.path("traits").asText().contains(trait.name()))
+                                            .collect(Collectors.toSet()))
                                     .in(stream))
                             .toList());
         }
@@ -228,7 +234,8 @@ public final class LeaderWarnings {
         for (Hazard hazard : acceptance.refused(Warning.hazards(found), List.of())) {
             answer.withArrayProperty("risks")
                     .add(RecordWriter.tree(RefusedRisk.of(hazard))
-                            .put("options", hazard.fix().options()));
+                            .put("options", hazard.fix().options())
+                            .put("traits", hazard.traits().toString()));
         }
         names.refusal(TransformNames.Doubt.MISTYPED).ifPresent(refusal -> answer.put("refusal", refusal));
         return answer;

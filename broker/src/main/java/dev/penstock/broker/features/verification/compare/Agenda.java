@@ -136,7 +136,8 @@ record Agenda(Sides sides, Scope scope, List<List<Scope.Unit>> passes) implement
                 ""));
         sides.source
                 .unpublishedColumns(tables)
-                .forEach(column -> outline.leaveOut("the column " + column + ", which the publication does not send"));
+                .forEach(column ->
+                        outline.leaveOut("the column " + column + ", which the source excludes or does not publish"));
         return outline;
     }
 

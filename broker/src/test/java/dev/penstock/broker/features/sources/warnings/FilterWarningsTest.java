@@ -228,6 +228,28 @@ class FilterWarningsTest {
                 .isEqualTo(acceptable == Hazard.Acceptable.YES);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            public.users | record.email != ''                       | Take email out of the filter.
+            public.users | has(changes.name)                        | Name the action update: `--action update`
+            public.users | record.nmae == 'a' or record.nam == 'b'  | `--where "record.name == 'a' or record.name == 'b'"`
+            """)
+    void shouldBeginWithTheSafeAndWholeFix(String tables, String where, String first) {
+        EventFilter filter = new EventFilter(words(tables), List.of("insert"), where);
+        GroupConfig config = new GroupConfig.Builder().filter(filter).build();
+
+        String refusal = Acceptance.ofCreation(List.of())
+                .refusal(Warning.hazards(
+                        FilterWarnings.of(config, GroupFilter.compile(filter), Transform.NONE, Map.of(), PUBLISHED)))
+                .getMessage();
+
+        assertThat(refusal.lines().takeWhile(line -> !line.startsWith("Reason")))
+                .singleElement()
+                .asString()
+                .endsWith(first);
+        assertThat(refusal.contains("migration")).isEqualTo(where.contains("nmae"));
+    }
+
     /** Their digests are stored. */
     @Test
     void shouldKeepTheIdsOfCauses() {

@@ -79,6 +79,19 @@ class TransformNamesTest {
     }
 
     @Test
+    void shouldCorrectAllRulesOfAKindAndNotOfferToAllowAMistypedName() {
+        String mistyped = "{'exclude':{'public.users':['later','nmae','pasword'],'tenant_1.bills':['total']}}";
+
+        assertThat(names(mistyped, PUBLISHED).refusal(Doubt.UNKNOWN).orElseThrow())
+                .contains("`--exclude public.users=later,name,password --exclude tenant_1.bills=total`\nReason: ")
+                .doesNotContain("allow");
+        assertThat(names("{'exclude':{'public.users':['later']}}", PUBLISHED)
+                        .refusal(Doubt.UNKNOWN)
+                        .orElseThrow())
+                .contains("--allow-unknown");
+    }
+
+    @Test
     void shouldAcceptRightNamesAndAllWhileNothingIsKnown() {
         String right = "{'exclude':{'public.users':['email']},'rename':{'*.*':{'total':'sum'}},'body':'record.sum'}";
 
