@@ -12,7 +12,8 @@ import dev.penstock.storage.model.TableVersion;
  * @param hidesUnmatched whether the token hides the old values of rows that its filter did not select
  * @param hidesFormerDocuments whether the token begins at a time, and so hides what a document had before an event
  */
-public record ReaderTransforms(Transform granted, Transform asked, int grantedSince, boolean hidesUnmatched, boolean hidesFormerDocuments) {
+public record ReaderTransforms(
+        Transform granted, Transform asked, int grantedSince, boolean hidesUnmatched, boolean hidesFormerDocuments) {
 
     public static final ReaderTransforms NONE = new ReaderTransforms(Transform.NONE, Transform.NONE);
 

@@ -1,11 +1,11 @@
 package dev.penstock.broker.features.documents;
 
-import dev.penstock.replicator.SourceConfig;
 import static dev.penstock.broker.features.documents.DocumentFinding.failure;
 
 import dev.penstock.base.alerts.Words;
 import dev.penstock.broker.features.documents.DocumentFinding.Check;
 import dev.penstock.broker.features.documents.DocumentFinding.Status;
+import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.feed.RelatedTable;
 import dev.penstock.replicator.feed.RelatedTable.Column;
@@ -39,14 +39,14 @@ final class TreeChecks {
     private final String source;
 
     private TreeChecks(RelatedTable table, DocumentTree root, PublicationFacts publication, SourceConfig source) {
-this.table = table;
+        this.table = table;
         this.root = root;
         this.name = table.name().text();
         this.places =
                 root.all().filter(place -> place.table().equals(table.name())).toList();
         this.publication = publication;
         this.role = source.user();
-this.source = source.name();
+        this.source = source.name();
     }
 
     /** Returns the findings of all tables, the failures first. A stored tree can name tables and columns that are gone. */
@@ -55,7 +55,7 @@ this.source = source.name();
             Function<TableName, Optional<RelatedTable>> catalog,
             PublicationFacts publication,
             SourceConfig source) {
-List<DocumentFinding> findings = new ArrayList<>();
+        List<DocumentFinding> findings = new ArrayList<>();
         if (!publication.leftOut().isEmpty()) {
             findings.add(failure(
                     Check.PUBLICATION,

@@ -1,9 +1,9 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.replicator.feed.BackfillTarget;
@@ -148,7 +148,7 @@ public final class BackfillCheck {
                         && one.obstacle().isPresent()
                         && tables.contains(one.table().text()))
                 .flatMap(one -> one.obstacle().stream())
-.map(obstacle -> Hazard.naming(found.source(), obstacle))
+                .map(obstacle -> Hazard.naming(found.source(), obstacle))
                 .toList();
         if (obstacles.isEmpty() || (found.ofPattern() && obstacles.size() < tables.size())) {
             return;

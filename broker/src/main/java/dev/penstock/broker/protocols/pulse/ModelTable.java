@@ -35,7 +35,8 @@ record ModelTable(String model, TableName name, List<ModelColumn> columns, boole
      * @param found the tables of the model's name, first the one in the schema public, then the published ones
      * @param bound the tables in the filter of the stream's group, if it has one already
      */
-    static ModelTable of(PrismaModel model, List<CatalogTable> found, List<String> bound, String source, String publication) {
+    static ModelTable of(
+            PrismaModel model, List<CatalogTable> found, List<String> bound, String source, String publication) {
         CatalogTable table = found.stream()
                 .filter(one -> bound.contains(one.name().text()))
                 .findFirst()

@@ -121,7 +121,12 @@ class ResourceRoundTripTest {
                 String file = YAML.writeValueAsString(document(random));
 
                 // A later round gives a resource other causes of the limitations that its template accepts.
-cluster.apply(file, "--prune", "--allow-replace", "--accept", "missed_events,missing_old_values,unknown_names,unordered_destination");
+                cluster.apply(
+                        file,
+                        "--prune",
+                        "--allow-replace",
+                        "--accept",
+                        "missed_events,missing_old_values,unknown_names,unordered_destination");
                 exported = cluster.run("export").out();
 
                 cluster.assertUnchangedBy(file);

@@ -159,10 +159,15 @@ class FilteredCopiesIT {
     @Test
     void shouldNeverWriteALargeValueThatTheRowHadOnlyOutsideTheFilter() throws Exception {
         createTables("owners", List.of("t"));
-        cluster.postgres().execute("insert into owners.t (id, shown, body) select id, false, 'own' || " + LARGE + " from generate_series(1, 2) id");
+        cluster.postgres()
+                .execute("insert into owners.t (id, shown, body) select id, false, 'own' || " + LARGE
+                        + " from generate_series(1, 2) id");
         String url = cluster.postgres().url("postgres", "reports");
-        send("POST", "/v1/sinks", "{'name':'owners','type':'postgres','database':'" + url + "','create_tables':true,'mirror':false,"
-                + "'target_schema':'owners','filter':{'tables':['owners.t'],'actions':['insert','update'],'where':'record.shown'}}");
+        send(
+                "POST",
+                "/v1/sinks",
+                "{'name':'owners','type':'postgres','database':'" + url + "','create_tables':true,'mirror':false,"
+                        + "'target_schema':'owners','filter':{'tables':['owners.t'],'actions':['insert','update'],'where':'record.shown'}}");
 
         // One transaction, so that the later change has always committed when the value is read.
         cluster.postgres().execute("""
@@ -172,7 +177,8 @@ class FilteredCopiesIT {
                 commit""".formatted(LARGE));
 
         client.waitFor("owners", TIMEOUT);
-        assertThat(rows("reports", "owners", List.of("t"), "left(body, 6)", "true")).containsExactly("t later2");
+        assertThat(rows("reports", "owners", List.of("t"), "left(body, 6)", "true"))
+                .containsExactly("t later2");
     }
 
     @Test

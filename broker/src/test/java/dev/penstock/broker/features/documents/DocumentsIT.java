@@ -207,21 +207,27 @@ class DocumentsIT {
 
     @Test
     void shouldShowANewTokenNothingThatADocumentHadBefore() throws Exception {
-        cluster.postgres().execute(
-                "create table memos (id int primary key, body text)",
-                "grant select on memos to public",
-                "alter publication penstock add table memos",
-                "insert into memos values (1, 'former one'), (2, 'former two')");
+        cluster.postgres()
+                .execute(
+                        "create table memos (id int primary key, body text)",
+                        "grant select on memos to public",
+                        "alter publication penstock add table memos",
+                        "insert into memos values (1, 'former one'), (2, 'former two')");
         output("documents add memo_docs --root public.memos");
         awaitLive("memo_docs");
-        String token = post("/v1/streams/main/tokens", "{'filter':{'tables':['documents.memo_docs']}}").required("token").asText();
+        String token = post("/v1/streams/main/tokens", "{'filter':{'tables':['documents.memo_docs']}}")
+                .required("token")
+                .asText();
 
-        // An event has the time at which it was built, so a reader cannot tell these from changes just before the token.
+        // An event has the time at which it was built, so a reader cannot tell these from changes just before the
+        // token.
         cluster.postgres().execute("update memos set body = 'new' where id = 1", "delete from memos where id = 2");
 
-        String seen = await().atMost(TIMEOUT).until(() -> follow(token, ""), text -> text.contains("delete") && text.contains("update"));
+        String seen = await().atMost(TIMEOUT)
+                .until(() -> follow(token, ""), text -> text.contains("delete") && text.contains("update"));
         assertThat(seen).doesNotContain("former").contains("\"changes_withheld\":[\"body\"]");
-        assertThat(JSON.readTree(follow(token, "&where=record.body%3D%3D%27other%27")).findValues("record"))
+        assertThat(JSON.readTree(follow(token, "&where=record.body%3D%3D%27other%27"))
+                        .findValues("record"))
                 .as("a page's own condition gets each delete, because it cannot decide")
                 .containsExactly(JSON.readTree("{\"id\":2}"));
     }

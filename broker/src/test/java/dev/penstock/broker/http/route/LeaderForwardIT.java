@@ -260,8 +260,8 @@ class LeaderForwardIT {
             // then: one for each of the two event loops, at most
             await().until(() -> unused.get() >= burst - 2);
             // The others can be given back before a kept one is written.
-await().until(() -> follower.counters.unsentResponseBytes() >= 1L << 20);
-assertThat(follower.counters.unsentResponseBytes()).isLessThanOrEqualTo(2L * responseBytes + 100);
+            await().until(() -> follower.counters.unsentResponseBytes() >= 1L << 20);
+            assertThat(follower.counters.unsentResponseBytes()).isLessThanOrEqualTo(2L * responseBytes + 100);
 
             // and further receives are not even forwarded
             try (RawClient client = follower.connect()) {

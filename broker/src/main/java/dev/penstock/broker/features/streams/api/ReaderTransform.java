@@ -48,7 +48,7 @@ record ReaderTransform(
                 asked,
                 exchange.token().map(StreamToken::tableVersion).orElse(TableVersion.NONE),
                 exchange.token().filter(StreamToken::hidesUnmatched).isPresent(),
-exchange.token().filter(token -> token.start().hasTime()).isPresent());
+                exchange.token().filter(token -> token.start().hasTime()).isPresent());
     }
 
     private static JsonNode object(String text) {

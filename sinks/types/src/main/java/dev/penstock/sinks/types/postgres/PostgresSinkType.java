@@ -1,6 +1,5 @@
 package dev.penstock.sinks.types.postgres;
 
-import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.Hazard;
@@ -28,6 +27,7 @@ import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -277,7 +277,7 @@ public final class PostgresSinkType implements SinkType {
 
     private static Set<Option> options(SinkConfig config) {
         Set<Option> options = Map.of(
-Option.CREATE_TABLES,
+                        Option.CREATE_TABLES,
                         CREATE_TABLES,
                         Option.APPLY_TRUNCATES,
                         TRUNCATE,

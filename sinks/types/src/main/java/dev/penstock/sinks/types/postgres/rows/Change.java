@@ -32,9 +32,9 @@ public record Change(
         Map<String, @Nullable Value> row,
         List<String> unchanged,
         List<String> omitted,
-boolean isSuperseded) {
+        boolean isSuperseded) {
 
-public Change(
+    public Change(
             Kind kind,
             Action action,
             Route route,
@@ -152,7 +152,15 @@ public Change(
     Change withoutOmitted() {
         List<String> lacking =
                 Stream.concat(unchanged.stream(), omitted.stream()).toList();
-        return new Change(kind == Kind.MOVE ? Kind.MOVE : Kind.PATCH, action, route, match, row, lacking, List.of(), isSuperseded);
+        return new Change(
+                kind == Kind.MOVE ? Kind.MOVE : Kind.PATCH,
+                action,
+                route,
+                match,
+                row,
+                lacking,
+                List.of(),
+                isSuperseded);
     }
 
     /** Returns the change that writes the new row under its new key, with these values for columns that it lacks. */
@@ -162,6 +170,14 @@ public Change(
         more.putAll(row);
         List<String> lacking =
                 unchanged.stream().filter(column -> !values.containsKey(column)).toList();
-        return new Change(lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH, action, route, newKey(), more, lacking, List.of(), isSuperseded);
+        return new Change(
+                lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH,
+                action,
+                route,
+                newKey(),
+                more,
+                lacking,
+                List.of(),
+                isSuperseded);
     }
 }

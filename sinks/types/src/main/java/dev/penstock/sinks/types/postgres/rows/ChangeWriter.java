@@ -342,7 +342,8 @@ public final class ChangeWriter {
         for (Change patch : patches) {
             deadline.check();
 
-            Optional<Map<String, @Nullable Value>> found = patch.isSuperseded() ? Optional.empty() : lacking.read(patch, patch.unchanged());
+            Optional<Map<String, @Nullable Value>> found =
+                    patch.isSuperseded() ? Optional.empty() : lacking.read(patch, patch.unchanged());
             if (found.isPresent()) {
                 completed.add(patch.completedBy(found.get()).as(Kind.UPSERT));
                 bytes += Change.bytesOf(found.get());

@@ -1,6 +1,5 @@
 package dev.penstock.sinks.types.postgres.rows;
 
-import dev.penstock.storage.json.LaterChange;
 import dev.penstock.base.text.Ulid;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
@@ -19,6 +18,7 @@ import dev.penstock.sinks.types.postgres.tables.Tables;
 import dev.penstock.sinks.types.postgres.tables.TargetTable;
 import dev.penstock.sinks.types.postgres.values.Value;
 import dev.penstock.sinks.types.postgres.values.ValueForm;
+import dev.penstock.storage.json.LaterChange;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -216,7 +216,10 @@ public final class CopyChanges {
     private Change marked(Change change, SinkEvent event) {
         return settings.has(PostgresSettings.Option.FILTERED)
                         && !change.unchanged().isEmpty()
-                        && !new EventParts(event).get("metadata").member(LaterChange.MEMBER).isNull()
+                        && !new EventParts(event)
+                                .get("metadata")
+                                .member(LaterChange.MEMBER)
+                                .isNull()
                 ? change.superseded()
                 : change;
     }

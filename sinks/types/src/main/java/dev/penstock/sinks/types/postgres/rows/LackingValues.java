@@ -46,7 +46,8 @@ final class LackingValues {
     }
 
     boolean areInDoubt(Change move) {
-        return !move.unchanged().isEmpty() && !move.isSuperseded()
+        return !move.unchanged().isEmpty()
+                && !move.isSuperseded()
                 && move.route().version().filter(this::wereRead).isPresent();
     }
 
