@@ -155,7 +155,8 @@ final class Audience implements AutoCloseable {
                 "ss", "--tcp", "--numeric", "--processes", "dst", at.spec().host());
         return programs.keySet().stream()
                 .filter(listener -> listener.role() == Listener.Role.STREAM)
-                .filter(listener -> !connections.contains("pid=" + programs.get(listener).pid() + ","))
+                .filter(listener ->
+                        !connections.contains("pid=" + programs.get(listener).pid() + ","))
                 .toList();
     }
 
