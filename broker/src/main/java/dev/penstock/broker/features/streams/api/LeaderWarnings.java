@@ -171,6 +171,7 @@ public final class LeaderWarnings {
         return leader.respond(call);
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // The next step takes the inner future.
     private CompletableFuture<JsonNode> checkWithClock(JsonNode request) {
         if (!request.path("clock").asBoolean()) {
             return check(request);
