@@ -30,7 +30,7 @@ const filters = {
 };
 const refusals = [
   ['invoice', {}, 'enums: { Stage'],
-  ['draft', {}, 'add-table SOURCE public.Draft'],
+  ['draft', {}, 'add-table main public.Draft'],
   ['visit', {}, 'publish_via_partition_root'],
   ['product', {}, 'omit: { gross'],
   ['user', { delete: { role: 'ADMIN' } }, 'sources replica-identity --table'],
