@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.base.text.ShellWord;
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
@@ -44,7 +45,7 @@ public final class SentMessages {
         String actions = String.join(",", keeping.actions());
         throw new Refused(
                 ErrorCode.INVALID_REQUEST,
-                "To keep its logical messages, add: --action " + actions + " --where " + quoted(keeping.where()) + "\n"
+                "To keep its logical messages, add: --action " + actions + " --where " + ShellWord.of(keeping.where()).orElse("CONDITION") + "\n"
                         + "To end them, add: --action " + actions.replace("," + Action.MESSAGE.word(), "") + "\n"
                         + "In a file or a request these are 'filter.actions' and 'filter.where'. '" + sink.name()
                         + "' gets logical messages, which a filter with tables selects only by the action message.");
@@ -72,9 +73,7 @@ public final class SentMessages {
                 filter.where().isEmpty() ? noJobs : "(" + noJobs + ") and (" + filter.where() + ")");
     }
 
-    private static String quoted(String argument) {
-        return "'" + argument.replace("'", "'\\''") + "'";
-    }
+    
 
     /** A copy writes no messages, and an archive gets them whatever its filter says. */
     private static boolean areSent(AppliedState state, GroupState sink) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.text.ShellWord;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.storage.model.TableArgument;
@@ -54,8 +55,7 @@ final class NoRecipient {
                         + RULE + " in 'groups'.");
     }
 
-    /** A backtick would end the command early. */
-    private static String argument(String condition) {
-        return condition.contains("`") ? "CONDITION" : "'" + condition.replace("'", "'\\''") + "'";
+        private static String argument(String condition) {
+        return ShellWord.of(condition).orElse("CONDITION");
     }
 }
