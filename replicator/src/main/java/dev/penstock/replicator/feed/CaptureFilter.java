@@ -42,6 +42,11 @@ public final class CaptureFilter {
 
     private final Set<Family> families = new HashSet<>();
 
+    /** By id, the tables whose newest version has a key that their deletes lack. Another key would change the meaning of what readers have stored. */
+    private final Map<Integer, TableName> withFormerKey = new HashMap<>();
+
+    private final boolean keepsPrimaryKeys;
+
     /**
      * The ancestors and the columns of a partition that the stream has had.
      *
@@ -58,6 +63,13 @@ public final class CaptureFilter {
 
     /** @param named the tables of the source's setup. A source without any stores its whole publication. */
     public CaptureFilter(List<String> named, SourceDefinition definition, StreamTables versions) {
+        this(named, definition, versions, false);
+    }
+
+    /** @param keepsPrimaryKeys true at a feature level at which no identity index takes the place of a primary key */
+    public CaptureFilter(
+            List<String> named, SourceDefinition definition, StreamTables versions, boolean keepsPrimaryKeys) {
+        this.keepsPrimaryKeys = keepsPrimaryKeys;
         this.definition = definition;
         this.names = named.isEmpty() || definition.takesUnnamedTables()
                 ? List.of()
@@ -79,6 +91,7 @@ public final class CaptureFilter {
         for (TableVersion version : versions) {
             Set<TableName> ofTable = byId.computeIfAbsent(version.tableId(), _ -> new HashSet<>());
             ofTable.add(version.name());
+            noteKey(version);
             for (TableVersion.Ancestor ancestor : version.ancestors()) {
                 ofTable.add(ancestor.name());
                 ofAncestors
@@ -106,12 +119,30 @@ public final class CaptureFilter {
                 all.forEach(name -> link(place.getKey() == catalog ? place.getValue() : 0, name, all)));
     }
 
+    private void noteKey(TableVersion version) {
+        if (version.isPreview()) {
+            return;
+        }
+        if (!version.isDropped()
+                && version.replicaIdentity() == TableVersion.ReplicaIdentity.INDEX
+                && !version.identityColumns().isEmpty()
+                && !version.identityColumns().containsAll(version.key())) {
+            withFormerKey.put(version.tableId(), version.name());
+        } else {
+            withFormerKey.remove(version.tableId());
+        }
+    }
+
     /** @param oid 0 if the table is known only by its name */
     private void link(int oid, TableName name, Set<TableName> all) {
         namesByName.computeIfAbsent(name, _ -> new HashSet<>()).addAll(all);
         if (oid != 0) {
             namesByOid.computeIfAbsent(oid, _ -> new HashSet<>()).addAll(all);
         }
+    }
+
+    public boolean keepsPrimaryKeys() {
+        return keepsPrimaryKeys;
     }
 
     public SourceDefinition definition() {
@@ -238,8 +269,12 @@ public final class CaptureFilter {
      * @param renamed the present names of the excluded columns that were seen in this table or an ancestor
      */
     public TableShape applyTo(TableShape table, List<String> renamed) {
+        boolean keepsKey = keepsPrimaryKeys
+                || (!withFormerKey.isEmpty()
+                        && namesOf(table.oid(), table.name(), List.of()).stream()
+                                .anyMatch(withFormerKey::containsValue));
         if (takesAll()) {
-            return table;
+            return keepsKey ? table.with(table.membership(), table.attributes(), true) : table;
         }
         Set<TableName> all = namesOf(table);
         Set<String> columns =
@@ -258,6 +293,7 @@ public final class CaptureFilter {
                                         && (columns.contains(one.name()) || renamed.contains(one.name()))
                                 ? one.asExcluded()
                                 : one)
-                        .toList());
+                        .toList(),
+                keepsKey);
     }
 }

@@ -17,6 +17,8 @@ import java.util.function.Predicate;
  * @param kind {@code relkind}. Only {@code r} and {@code p} are tables.
  * @param keyedAncestors how many of the partitioned tables above it have a primary key
  * @param identityIndex the columns of the index that is the replica identity, in its order; empty if none is usable
+ * @param key as Postgres has it. Events have {@link #eventKey}.
+ * @param keepsPrimaryKey whether events show the primary key even if their deletes lack it, as they do below feature level 12
  * @param estimatedRows -1 if neither the table nor a partition was ever analyzed
  * @param files digest of the files of the table or its partitions; 0 while they have their first ones
  * @param partitions those of all levels, by rising oid
@@ -36,6 +38,8 @@ public record TableShape(
         Relation.Identity identity,
         List<String> identityIndex,
         SourceSession.KeyFacts key,
+        boolean keepsPrimaryKey,
+        PartitionIdentity partitionIdentity,
         long estimatedRows,
         long files,
         List<Partition> partitions,
@@ -132,7 +136,7 @@ public record TableShape(
         traits = Set.copyOf(traits);
     }
 
-    TableShape with(Membership other, List<Attribute> others) {
+    TableShape with(Membership other, List<Attribute> others, boolean keepsKey) {
         return new TableShape(
                 oid,
                 name,
@@ -146,6 +150,8 @@ public record TableShape(
                 identity,
                 identityIndex,
                 key,
+                keepsKey,
+                partitionIdentity,
                 estimatedRows,
                 files,
                 partitions,
@@ -205,9 +211,15 @@ public record TableShape(
                 .toList();
     }
 
-    /** Returns the primary key, or without one the index that is the replica identity. */
+    /** Returns the primary key as far as events show it. */
+    public SourceSession.KeyFacts eventKey() {
+        return identity == Relation.Identity.INDEX ? IdentityRules.key(this, key, relation()) : key;
+    }
+
+    /** Returns the columns of the events' key: the primary key, or else the index that is the replica identity. */
     public List<String> keyColumns() {
-        return key.primaryKey().isEmpty() ? identityIndex : key.primaryKey();
+        List<String> primaryKey = eventKey().primaryKey();
+        return primaryKey.isEmpty() ? identityIndex : primaryKey;
     }
 
     public boolean isKey(Attribute attribute) {

@@ -160,14 +160,23 @@ public final class IdentityGuard {
                 .map(cause ->
                         "With REPLICA IDENTITY FULL, Postgres would refuse the application's updates and deletes of "
                                 + table.name().text() + ", because " + said(step.table, cause) + ". " + removal(cause));
-        Stream<String> lostKey = losesKey(table)
-                ? Stream.of(
-                        "With REPLICA IDENTITY FULL, the events of "
-                                + table.name().text()
-                                + " would lose their key, which is the index of its replica identity. Give it a primary key first")
-                : Stream.empty();
+        Stream<String> lostKey = losesKey(table) ? Stream.of(lostKey(table, step)) : Stream.empty();
         return new IdentityAdvice(
                 step.statements, Stream.concat(rejections, lostKey).toList(), !table.owned());
+    }
+
+    private static String lostKey(TableIdentity table, Step full) {
+        String events =
+                "With REPLICA IDENTITY FULL, the events of " + table.name().text();
+        if (!table.isKeyedByIndex()) {
+            return events
+                    + " would lose their key, which is the index of its replica identity. Give it a primary key first";
+        }
+        return events + " would have the primary key as their key, in place of the index of its replica identity"
+                + (causes(full.table).isEmpty()
+                        ? ". If no topic, cache or consumer keeps its rows by their present key, run "
+                                + full.statements.getFirst()
+                        : "");
     }
 
     /** Returns what takes REPLICA IDENTITY FULL from the table. */
@@ -196,7 +205,8 @@ public final class IdentityGuard {
     }
 
     private static boolean losesKey(TableIdentity table) {
-        return table.primaryKey().isEmpty() && !table.index().isEmpty();
+        return (table.primaryKey().isEmpty() || table.isKeyedByIndex())
+                && !table.index().isEmpty();
     }
 
     private static Step fullStep(TableIdentity table) {

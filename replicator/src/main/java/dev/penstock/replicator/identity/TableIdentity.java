@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param owned whether the source's role may alter it
  * @param index the columns of the index that is its replica identity; none if it has no usable one
  * @param primaryKey none if it has no primary key
+ * @param isKeyedByIndex whether the key of its events is the identity index, although it has a primary key
  * @param entries one for each publication of the database that covers it
  */
 public record TableIdentity(
@@ -22,6 +23,7 @@ public record TableIdentity(
         List<String> index,
         List<String> primaryKey,
         boolean isKeyDeferrable,
+        boolean isKeyedByIndex,
         Generated generated,
         List<Entry> entries) {
 
@@ -70,7 +72,8 @@ public record TableIdentity(
         List<Entry> all = Stream.concat(
                         Stream.of(own), entries.stream().filter(entry -> !entry.publication.equals(publication)))
                 .toList();
-        return new TableIdentity(name, storesRows, owned, identity, index, primaryKey, isKeyDeferrable, generated, all);
+        return new TableIdentity(
+                name, storesRows, owned, identity, index, primaryKey, isKeyDeferrable, isKeyedByIndex, generated, all);
     }
 
     boolean isFull() {
@@ -87,11 +90,29 @@ public record TableIdentity(
 
     TableIdentity with(Relation.Identity other, List<String> columns) {
         return new TableIdentity(
-                name, isChecked, owned, other, columns, primaryKey, isKeyDeferrable, generated, entries);
+                name,
+                isChecked,
+                owned,
+                other,
+                columns,
+                primaryKey,
+                isKeyDeferrable,
+                isKeyedByIndex,
+                generated,
+                entries);
     }
 
     TableIdentity withEntries(List<Entry> others) {
         return new TableIdentity(
-                name, isChecked, owned, identity, index, primaryKey, isKeyDeferrable, generated, others);
+                name,
+                isChecked,
+                owned,
+                identity,
+                index,
+                primaryKey,
+                isKeyDeferrable,
+                isKeyedByIndex,
+                generated,
+                others);
     }
 }

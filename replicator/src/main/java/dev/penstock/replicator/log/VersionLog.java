@@ -1,6 +1,7 @@
 package dev.penstock.replicator.log;
 
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableVersion;
@@ -17,6 +18,9 @@ public interface VersionLog {
 
     /** The versions of the source's tables, as applied on this node. */
     StreamTables tables();
+
+    /** As {@link SourceLog#mayStore}. */
+    boolean mayStore(Feature feature);
 
     /** Recorded published tables, as applied on this node. */
     List<String> publishedTables();

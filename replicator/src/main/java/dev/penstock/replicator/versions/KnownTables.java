@@ -4,6 +4,7 @@ import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.RowIdentity;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ final class KnownTables {
     }
 
     private final String systemId;
+    private final BooleanSupplier storesIdentities;
     private final Map<Integer, TableVersion> current = new TreeMap<>();
 
     /** The newest preview of each table. */
@@ -53,7 +56,9 @@ final class KnownTables {
 
     private int lastNumber;
 
-    KnownTables(String systemId, StreamTables stored) {
+    /** @param storesIdentities tells whether versions may have a {@link RowIdentity} */
+    KnownTables(String systemId, StreamTables stored, BooleanSupplier storesIdentities) {
+        this.storesIdentities = storesIdentities;
         this.systemId = systemId;
         stored.all().forEach(one -> add(one.version()));
     }
@@ -132,7 +137,7 @@ final class KnownTables {
                                 lastNumber + 1,
                                 catalog,
                                 truncatedBy.getOrDefault(seen.relation().oid(), 0))
-                        .make(tableId, replaces));
+                        .make(tableId, replaces, storesIdentities.getAsBoolean()));
     }
 
     /** The same for a table of documents. */

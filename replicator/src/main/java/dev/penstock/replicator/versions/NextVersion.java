@@ -90,7 +90,7 @@ final class NextVersion {
                 origin);
     }
 
-    TableVersion make(int tableId, List<Integer> replaces) {
+    TableVersion make(int tableId, List<Integer> replaces, boolean storesIdentity) {
         if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
             // The catalog has columns that a list of the publication has kept from readers.
             return copy(
@@ -107,7 +107,8 @@ final class NextVersion {
                                     lastOrigin.terms().wholes(),
                                     lastOrigin.terms().attachedBy(),
                                     last.get().leftOutOfOrder(),
-                                    Set.of())));
+                                    Set.of(),
+                                    last.get().origin().terms().identity())));
         }
         Relation relation = seen.relation();
         List<TableColumn> before = last.map(TableVersion::columns).orElse(List.of());
@@ -142,14 +143,17 @@ final class NextVersion {
                 last.map(TableVersion::rewrites).orElse(0) + (rewritten ? 1 : 0),
                 replaces,
                 origin(identities, idBase, settled, terms));
-        List<String> leftOut = leftOutOfOrder(version, identities);
-        return leftOut.isEmpty()
-                ? version
-                : copy(
-                        version,
-                        number,
-                        version.state(),
-                        origin(identities, idBase, settled, terms.leavingOutOfOrder(leftOut)));
+        TableOrigin.Terms ordered = terms.leavingOutOfOrder(leftOutOfOrder(version, identities))
+                .identifiedBy(
+                        storesIdentity
+                                ? new NextIdentity(
+                                                seen,
+                                                last,
+                                                version,
+                                                column -> attribute(identities.get(columns.indexOf(column))))
+                                        .make()
+                                : Optional.empty());
+        return copy(version, number, version.state(), origin(identities, idBase, settled, ordered));
     }
 
     /** Without the catalog, a column that was left out stays so. */

@@ -25,7 +25,7 @@ record Sighting(Relation relation, List<String> key, CatalogView catalog, Lsn ls
         return new Sighting(
                 relation,
                 TableRenderer.keyColumns(
-                        relation, table.key().primaryKey(), table.key().deferrable()),
+                        relation, table.eventKey().primaryKey(), table.key().deferrable()),
                 catalog,
                 lsn,
                 catalog.micros(),

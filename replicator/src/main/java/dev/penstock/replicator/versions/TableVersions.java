@@ -12,6 +12,7 @@ import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.ExcludedColumn;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableName;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Gives the events of one connection their table versions, and puts new versions and their events into its batches. One thread. */
@@ -52,6 +54,10 @@ public final class TableVersions {
     private final SourceSession session;
     private final BatchAssembler batches;
     private final KnownTables known;
+    private final BooleanSupplier storesIdentities;
+
+    /** The oids of the tables that were announced before versions could have identities. Their first change after that gives them one. */
+    private final Set<Integer> withoutIdentity = new HashSet<>();
 
     /** By oid. They get a version that comes from the catalog without a new announcement. */
     private final Map<Integer, TableRenderer> renderers = new HashMap<>();
@@ -66,7 +72,8 @@ public final class TableVersions {
     public TableVersions(VersionLog log, SourceSession session, BatchAssembler batches, String systemId) {
         this.session = session;
         this.batches = batches;
-        this.known = new KnownTables(systemId, log.tables());
+        this.storesIdentities = () -> log.mayStore(Feature.SOURCE_DEFINITIONS);
+        this.known = new KnownTables(systemId, log.tables(), storesIdentities);
     }
 
     /** Returns the number of the newest version that was made, which the log may not have yet. */
@@ -89,8 +96,13 @@ public final class TableVersions {
     /** Gives a newly announced table its version, before a change that the log does not have yet. The caller adds that change next. */
     public void before(TableRenderer table, SourcePosition at, long commitMicros, int xid, long nowNanos)
             throws SourceFault {
-        if (table.version() == TableVersion.NONE) {
-            Relation relation = table.relation();
+        Relation relation = table.relation();
+        boolean getsIdentity =
+                !withoutIdentity.isEmpty() && storesIdentities.getAsBoolean() && withoutIdentity.remove(relation.oid());
+        if (table.version() == TableVersion.NONE || getsIdentity) {
+            if (!storesIdentities.getAsBoolean()) {
+                withoutIdentity.add(relation.oid());
+            }
             CatalogView view = session.describeAfter(xid, relation);
             attributes.put(relation.oid(), new AnnouncedAttributes(session, known.at(view, relation.oid()), xid, view));
             Sighting seen = new Sighting(relation, table.keyColumns(), view, at.commitLsn(), commitMicros, xid);

@@ -101,6 +101,7 @@ final class HealthyDatabase {
                 identity == 'f' ? List.of() : key,
                 key,
                 false,
+                false,
                 new TableIdentity.Generated(generated, List.of()),
                 List.of(new TableIdentity.Entry("penstock", true, true, false, table, listed, filtered, ""))));
     }

@@ -2,14 +2,17 @@ package dev.penstock.replicator.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceDefinition;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CaptureFilterTest {
@@ -92,5 +95,75 @@ class CaptureFilterTest {
         assertThat(takes("users", 10, "salaries")).isFalse();
         assertThat(takes("all_users", 9, "salaries")).isFalse();
         assertThat(takes("users", 20, "people")).isTrue();
+    }
+
+    @Test
+    void shouldKeepTheKeyThatTheStreamHasShownBesideAnIdentityIndex() {
+        assertThat(keyOfPeople(false)).as("a new table").containsExactly("mail");
+        assertThat(keyOfPeople(true))
+                .as("a new table before the upgrade is finished")
+                .containsExactly("id");
+
+        storedPeople(TableVersion.ReplicaIdentity.INDEX, "mail");
+        assertThat(keyOfPeople(false)).as("a table of an earlier release").containsExactly("id");
+
+        storedPeople(TableVersion.ReplicaIdentity.DEFAULT, "id");
+        assertThat(keyOfPeople(false)).as("a table that gets the index later").containsExactly("mail");
+    }
+
+    private void storedPeople(TableVersion.ReplicaIdentity identity, String column) {
+        TableVersion version = new TableVersion(
+                versions.size() + 1,
+                1,
+                TableVersion.State.LIVE,
+                name("people"),
+                List.of(),
+                List.of(),
+                List.of("id"),
+                identity,
+                List.of(column),
+                0,
+                List.of(),
+                TableOrigin.NONE);
+        versions.add(new StreamTables.Stored(version, 0, 0, 0));
+    }
+
+    private List<String> keyOfPeople(boolean keepsPrimaryKeys) {
+        TableShape people = new TableShape(
+                1,
+                name("people"),
+                'r',
+                false,
+                false,
+                false,
+                0,
+                new TableShape.Membership(1, true, false, false, List.of(), false),
+                List.of(),
+                Relation.Identity.INDEX,
+                List.of("mail"),
+                new SourceSession.KeyFacts(List.of("id"), false),
+                false,
+                PartitionIdentity.NONE,
+                0,
+                0,
+                List.of(),
+                List.of(attribute(1, "id"), attribute(2, "mail")),
+                Set.of());
+        return new CaptureFilter(List.of(), SourceDefinition.EMPTY, new StreamTables(1, versions), keepsPrimaryKeys)
+                .applyTo(people, List.of())
+                .keyColumns();
+    }
+
+    private static TableShape.Attribute attribute(int number, String name) {
+        return new TableShape.Attribute(
+                number,
+                new Relation.Column(name, name.equals("mail"), 25),
+                TableShape.Presence.PUBLISHED,
+                false,
+                false,
+                true,
+                false,
+                0,
+                TableColumn.OldRows.NULL);
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.RowIdentity;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
@@ -14,6 +15,7 @@ import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
@@ -71,6 +73,25 @@ class MigrationCasesIT extends PostgresTestBase {
         assertThat(latest("t").leftOutOfOrder()).containsExactly("name", "n");
         assertThat(latest("arrays").leftOutOfOrder()).containsExactly("b", "c");
         assertThat(latest("plain").leftOutOfOrder()).isEmpty();
+    }
+
+    @Test
+    void shouldGiveATableWithoutAKeyItsIdentityAtItsFirstChangeAfterTheUpgrade() throws SQLException {
+        source.log.featureLevel = 11;
+        begin("create table t (a int, amount numeric, b text)", "alter table t replica identity full");
+        source.sql("insert into t values (1, 1, 'b')");
+        int before = source.events(1).getFirst().subject().version();
+        assertThat(RowIdentity.of(latest("t"))).isEqualTo(RowIdentity.NONE);
+
+        source.log.featureLevel = 12;
+        source.sql("delete from t");
+
+        expect("insert", "delete");
+        assertThat(source.events(2).getLast().subject().version())
+                .isEqualTo(latest("t").number())
+                .isGreaterThan(before);
+        assertThat(RowIdentity.of(latest("t")))
+                .isEqualTo(new RowIdentity(RowIdentity.Basis.WHOLE_ROW, List.of("a", "b")));
     }
 
     @Test

@@ -138,9 +138,9 @@ class RowsIT extends PostgresTestBase {
         // then
         assertThat(source.lines(4))
                 .containsExactly(
-                        "insert x.t key={\"id\":1} {\"id\":1,\"a\":\"a\"}",
-                        "update x.t key={\"id\":2} {\"id\":2,\"a\":\"a\"}",
-                        "update x.t key={\"id\":2} {\"id\":2,\"a\":\"b\"} was={\"a\":\"a\"}",
+                        "insert x.t key={\"a\":\"a\"} {\"id\":1,\"a\":\"a\"}",
+                        "update x.t key={\"a\":\"a\"} {\"id\":2,\"a\":\"a\"}",
+                        "update x.t key={\"a\":\"b\"} {\"id\":2,\"a\":\"b\"} was={\"a\":\"a\"}",
                         "delete x.t key={\"a\":\"b\"} {\"a\":\"b\"}");
         List<ChangeEvent> events = source.log.events();
         assertThat(events.get(1).keyHash()).isEqualTo(events.get(0).keyHash());

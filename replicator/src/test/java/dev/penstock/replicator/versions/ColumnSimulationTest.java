@@ -3,6 +3,7 @@ package dev.penstock.replicator.versions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.PartitionIdentity;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.TableShape;
@@ -72,7 +73,7 @@ class ColumnSimulationTest {
 
     @Test
     void shouldDoubtWhenNamesAreUsedAgainByAMigrationThatBeganAfterTheWriter() {
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY, () -> true);
         TableShape before = shape(List.of(attribute(1, "note", 1), attribute(2, "secret", 1)));
         TableVersion first = known.compare(Sighting.inCatalog(before, view(before, 1, 1), Lsn.ZERO))
                 .after();
@@ -88,7 +89,7 @@ class ColumnSimulationTest {
 
     @Test
     void shouldKeepIdentitiesByNameAfterADumpAndRestore() {
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY, () -> true);
         TableShape before = shape(List.of(attribute(1, "", 1), attribute(2, "a", 1), attribute(3, "b", 1)));
         known.add(known.compare(Sighting.inCatalog(before, view(before, 1, 1), Lsn.ZERO))
                 .after());
@@ -118,7 +119,7 @@ class ColumnSimulationTest {
     /** @param lags whether the catalog can be ahead, also because rows and migrations share transactions */
     private static List<Truth> run(Random random, boolean drops, boolean lags) {
         List<Moment> moments = moments(random, drops, lags);
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY, () -> true);
         Set<Truth> columns = new HashSet<>();
         int ahead = 0;
         for (int i = 0; i < moments.size(); i++) {
@@ -198,6 +199,8 @@ class ColumnSimulationTest {
                 Relation.Identity.NOTHING,
                 List.of(),
                 new SourceSession.KeyFacts(List.of(), false),
+                false,
+                PartitionIdentity.NONE,
                 0,
                 0,
                 List.of(),

@@ -2,6 +2,7 @@ package dev.penstock.storage.codec;
 
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.RowIdentity;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
@@ -10,6 +11,7 @@ import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -30,6 +32,7 @@ public final class TableVersionCodec {
     private static final int HAS_ATTACHMENTS = 4;
     private static final int HAS_COARSE_ORDER = 8;
     private static final int HAS_TRAITS = 16;
+    private static final int HAS_IDENTITY = 32;
 
     private TableVersionCodec() {}
 
@@ -135,7 +138,8 @@ public final class TableVersionCodec {
                         | (hasTerms ? HAS_TERMS : 0)
                         | (terms.attachedBy() == 0 ? 0 : HAS_ATTACHMENTS)
                         | (terms.leftOutOfOrder().isEmpty() ? 0 : HAS_COARSE_ORDER)
-                        | (terms.traits().isEmpty() ? 0 : HAS_TRAITS))
+                        | (terms.traits().isEmpty() ? 0 : HAS_TRAITS)
+                        | (terms.identity().isEmpty() ? 0 : HAS_IDENTITY))
                 .varint(origin.idBase());
         out.i64(origin.files()).i64(origin.alterations());
         writeList(out, origin.partitions().oids(), out::i32);
@@ -154,6 +158,10 @@ public final class TableVersionCodec {
         if (!terms.traits().isEmpty()) {
             writeList(out, List.copyOf(terms.traits()), trait -> out.u8(trait.code()));
         }
+        terms.identity().ifPresent(identity -> {
+            out.u8(identity.basis().code());
+            ModelCodec.writeTexts(out, identity.columns());
+        });
     }
 
     private static TableOrigin readOrigin(ByteReader in) {
@@ -166,7 +174,8 @@ public final class TableVersionCodec {
                 in.list("attributes", 1, () -> in.list("attribute numbers", 1, () -> readNumber(in)));
         int lastAttribute = readNumber(in);
         int flags = in.bounded(
-                "the flags of an origin", LACKS_COLUMNS | HAS_TERMS | HAS_ATTACHMENTS | HAS_COARSE_ORDER | HAS_TRAITS);
+                "the flags of an origin",
+                LACKS_COLUMNS | HAS_TERMS | HAS_ATTACHMENTS | HAS_COARSE_ORDER | HAS_TRAITS | HAS_IDENTITY);
         return new TableOrigin(
                 lsn,
                 micros,
@@ -197,7 +206,12 @@ public final class TableVersionCodec {
                 (flags & HAS_COARSE_ORDER) == 0 ? List.of() : ModelCodec.readTexts(in),
                 (flags & HAS_TRAITS) == 0
                         ? Set.of()
-                        : Set.copyOf(in.list("traits", 1, () -> in.coded("trait of a table", TableTrait.values()))));
+                        : Set.copyOf(in.list("traits", 1, () -> in.coded("trait of a table", TableTrait.values()))),
+                (flags & HAS_IDENTITY) == 0
+                        ? Optional.empty()
+                        : Optional.of(new RowIdentity(
+                                in.coded("basis of an identity", RowIdentity.Basis.values()),
+                                ModelCodec.readTexts(in))));
     }
 
     private static void writeName(ByteWriter out, TableName name) {

@@ -67,6 +67,7 @@ public record TableOrigin(
      * @param attachedBy the sum of the transactions that have attached older tables as its partitions
      * @param leftOutOfOrder empty if equal keys have equal hashes; else the names of the key's columns in which equal values can have
      *     different texts. Ordered groups ignore these columns.
+     * @param identity present from feature level 12 on, if rows are identified by other columns than those of the stored hashes
      */
     public record Terms(
             long membership,
@@ -74,7 +75,8 @@ public record TableOrigin(
             int wholes,
             int attachedBy,
             List<String> leftOutOfOrder,
-            Set<TableTrait> traits) {
+            Set<TableTrait> traits,
+            Optional<RowIdentity> identity) {
         public static final Terms UNKNOWN = new Terms(0, Map.of(), 0, 0);
         public static final long UNPUBLISHED = -1;
 
@@ -88,15 +90,19 @@ public record TableOrigin(
         }
 
         public Terms(long membership, Map<Integer, Long> composites, int wholes, int attachedBy) {
-            this(membership, composites, wholes, attachedBy, List.of(), Set.of());
+            this(membership, composites, wholes, attachedBy, List.of(), Set.of(), Optional.empty());
         }
 
         public Terms leavingOutOfOrder(List<String> columns) {
-            return new Terms(membership, composites, wholes, attachedBy, columns, traits);
+            return new Terms(membership, composites, wholes, attachedBy, columns, traits, identity);
+        }
+
+        public Terms identifiedBy(Optional<RowIdentity> other) {
+            return new Terms(membership, composites, wholes, attachedBy, leftOutOfOrder, traits, other);
         }
 
         public Terms withTraits(Set<TableTrait> others) {
-            return new Terms(membership, composites, wholes, attachedBy, leftOutOfOrder, others);
+            return new Terms(membership, composites, wholes, attachedBy, leftOutOfOrder, others, identity);
         }
 
         /** Returns these terms without what holds only at the beginning of their version. */

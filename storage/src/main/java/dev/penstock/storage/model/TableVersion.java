@@ -117,7 +117,7 @@ public record TableVersion(
         return columns.stream().filter(column -> column.id() == id).findFirst();
     }
 
-    /** Returns the columns by which the events of a row stay in order. An identity index comes before the key, because a delete has no others. */
+    /** Returns the columns whose hash the source stores with each event: the identity index, or else the key. See {@link RowIdentity}. */
     public List<TableColumn> orderColumns() {
         List<String> names =
                 replicaIdentity == ReplicaIdentity.INDEX && !identityColumns.isEmpty() ? identityColumns : key;

@@ -8,6 +8,7 @@ import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.KeyHash;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.RowIdentity;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -83,6 +84,16 @@ public final class EventOrders {
         return byColumns(batch, i, columns, row, own);
     }
 
+    /**
+     * Returns the order of an event in a replay. Below feature level 12 the rows of a table without a key have got no identity, so the
+     * replay gives them one order together.
+     */
+    public static KeyOrder inReplay(KeyOrder order, LogBatch batch, int i) {
+        boolean isUnknown = order.key() == 0
+                && batch.version(i).filter(RowIdentity::mayChangeRows).isPresent();
+        return isUnknown ? new KeyOrder(hash(order.subject(), "all rows"), 0, order.subject()) : order;
+    }
+
     private @Nullable Chosen chosenOf(LogBatch batch, int i) {
         EventSubject subject = batch.header().subjects().get(batch.columns().subject(i));
         return subject.kind() == EventSubject.Type.TABLE
@@ -137,8 +148,14 @@ public final class EventOrders {
         }
         long left = changesKey
                 ? rowKey(row.oldKey(), own, subject)
-                : texts.before().map(old -> hash(subject, old)).orElseGet(() -> moveKey(batch, i));
+                : texts.before().map(old -> hash(subject, old)).orElseGet(() -> leftRow(batch, i, row, own, subject));
         return new KeyOrder(hash(subject, texts.after()), rowKey(row.key(), own, subject), subject, left);
+    }
+
+    /** An update of a table without a key can change what identifies its row, although it has no second hash that says so. */
+    private long leftRow(LogBatch batch, int i, RowHashes row, long own, long subject) {
+        boolean hasLeft = ordersMoves && batch.columns().keyHash(i) == 0 && row.oldKey() != 0;
+        return hasLeft ? rowKey(row.oldKey(), own, subject) : moveKey(batch, i);
     }
 
     /** Returns the event with its columns under their stored names. */

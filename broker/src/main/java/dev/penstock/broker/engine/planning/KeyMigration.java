@@ -3,8 +3,8 @@ package dev.penstock.broker.engine.planning;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.RowIdentity;
 import dev.penstock.storage.model.StreamTables;
-import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.UnsettledMessage;
@@ -49,13 +49,17 @@ public record KeyMigration(long offset, Set<Long> subjects) {
 
     /** Returns all that the hashes of a row depend on, beside its values. */
     static List<Object> hashed(TableVersion version) {
-        List<TableColumn> key = version.orderColumns();
+        RowIdentity identity = RowIdentity.of(version);
         return List.of(
                 version.name(),
                 version.wholes(),
                 version.replaces(),
                 version.leftOutOfOrder(),
-                key.stream()
+                identity.basis(),
+                // Any rewrite can change the values of a whole row.
+                identity.basis() == RowIdentity.Basis.WHOLE_ROW ? version.rewrites() : 0,
+                version.columns().stream()
+                        .filter(column -> identity.columns().contains(column.name()))
                         .map(column -> Map.entry(column.name(), column.type()))
                         .toList());
     }

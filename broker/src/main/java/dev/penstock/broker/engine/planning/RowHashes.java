@@ -1,34 +1,38 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.expressions.ColumnValues;
-import dev.penstock.storage.model.TableColumn;
+import dev.penstock.expressions.EventAt;
+import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.RowIdentity;
 import dev.penstock.storage.model.TableVersion;
-import java.util.List;
+import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes by which an event stays in order with the others of its row. They are the stored ones, unless the version of the table leaves
- * columns of its key out of the order. Then all rows that agree in the other columns have one hash.
+ * The hashes by which an event stays in order with the others of its row. They are the stored ones, unless the table's {@link RowIdentity} needs
+ * the values of the event.
  *
  * @param key 0 without a key
  * @param oldKey a second hash, such as that before a change of the key; else 0
  */
 record RowHashes(long key, long oldKey) {
 
-    /** Returns null if the event lacks a column that is needed. */
+    /** Returns null if the event lacks a value that is needed. */
     static @Nullable RowHashes of(LogBatch batch, int i, long subject) {
-        if (!areCoarse(batch, i)) {
+        if (!needValues(batch, i)) {
             return new RowHashes(batch.columns().keyHash(i), batch.columns().oldKeyHash(i));
         }
-        TableVersion version = batch.version(i).orElseThrow();
-        List<String> others = version.orderColumns().stream()
-                .map(TableColumn::name)
-                .filter(name -> !version.leftOutOfOrder().contains(name))
-                .toList();
-        if (others.isEmpty()) {
+
+        RowIdentity identity = RowIdentity.of(batch.version(i).orElseThrow());
+        if (identity.columns().isEmpty()) {
             return new RowHashes(hash(subject, ""), 0);
         }
-        return new ColumnValues(others)
+        if (identity.basis() == RowIdentity.Basis.WHOLE_ROW && lacksOldValues(batch, i, identity)) {
+            return null;
+        }
+
+        return new ColumnValues(identity.columns())
                 .of(EventOrders.valuesAt(batch, i))
                 .map(texts -> new RowHashes(
                         hash(subject, texts.after()),
@@ -36,9 +40,21 @@ record RowHashes(long key, long oldKey) {
                 .orElse(null);
     }
 
-    static boolean areCoarse(LogBatch batch, int i) {
+    static boolean needValues(LogBatch batch, int i) {
         TableVersion version = batch.version(i).orElse(null);
-        return version != null && !version.leftOutOfOrder().isEmpty();
+        return version != null && RowIdentity.needsValues(version);
+    }
+
+    /** A partition can have had another replica identity than the catalog showed later, and old values can be too large for their event. */
+    private static boolean lacksOldValues(LogBatch batch, int i, RowIdentity identity) {
+        if (batch.columns().action(i) != Action.UPDATE) {
+            return false;
+        }
+        EventAt update = batch.valuesAt(i);
+        return !update.hasWholeOldRow()
+                || (update.unparsed().length() > 0
+                        && !Collections.disjoint(
+                                Omissions.oldValuesOf(batch.decoded().event(i)), identity.columns()));
     }
 
     /** The quote that marks a text is dropped, because a source can change its form of a bigint. Must not change. */

@@ -66,7 +66,7 @@ final class ValueFilter {
     KeyOrder order(EventOrders orders, LogBatch batch, int i, long[] subjects) {
         boolean packed = !batch.isDecoded();
         KeyOrder order = orders.at(batch, i, subjects);
-        if (orders.readsValues() || RowHashes.areCoarse(batch, i)) {
+        if (orders.readsValues() || RowHashes.needValues(batch, i)) {
             spend(batch.columns().bodyLength(i), packed, batch);
         }
         return order;

@@ -141,11 +141,15 @@ public final class ClusterSources implements FeatureSupport {
                 StreamTables versions = view.source(source.name())
                         .map(known -> view.tables(known.streamId()))
                         .orElse(StreamTables.EMPTY);
+                boolean keepsPrimaryKeys = !Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel());
                 Capture known = last.get();
                 if (known == null
                         || known.revision != versions.revision()
+                        || known.filter.keepsPrimaryKeys() != keepsPrimaryKeys
                         || !known.filter.definition().equals(definition)) {
-                    known = new Capture(versions.revision(), new CaptureFilter(source.tables(), definition, versions));
+                    known = new Capture(
+                            versions.revision(),
+                            new CaptureFilter(source.tables(), definition, versions, keepsPrimaryKeys));
                     last.set(known);
                 }
                 return known.filter;

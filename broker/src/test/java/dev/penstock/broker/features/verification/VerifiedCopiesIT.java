@@ -140,13 +140,13 @@ class VerifiedCopiesIT {
 
         sql(
                 COPY,
-                "update t set jb = null, pt = '(1,3)' where k = 'ä'; update t set k = k || '!' where k like 'q%'; delete from parts where id = 250; update coded set code = 'x' where id = 1");
+                "update t set jb = null, pt = '(1,3)' where k = 'ä'; update t set k = k || '!' where k like 'q%'; delete from parts where id = 250; update coded set id = 9 where id = 1");
         JsonNode repaired = verify("--repair");
 
         assertThat(repaired.path("state").asText()).as("%s", repaired).isEqualTo("equal");
         assertThat(named(repaired))
                 .hasSize(5)
-                .contains("missing parts {id:250}", "different coded {id:1} [code]")
+                .contains("missing parts {id:250}", "different coded {code:one} [id]")
                 .anyMatch(row -> row.endsWith("[jb,pt]"));
         assertSameRows("parts", "coded", "(select k, jb, pt, two from t)");
 

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.postgres.catalog;
 
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.IdentityRules;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.KeyFacts;
@@ -138,7 +139,9 @@ public final class PgCatalog {
     /** Returns the key with the names that the relation has, because columns may have been renamed after the change. */
     public Optional<KeyFacts> keys(Relation relation) throws SourceFault {
         try {
-            return views.of(relation).table(relation.oid()).map(table -> keyIn(relation, table));
+            return views.of(relation)
+                    .table(relation.oid())
+                    .map(table -> IdentityRules.key(table, keyIn(relation, table), relation));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up the key of a table");
         }

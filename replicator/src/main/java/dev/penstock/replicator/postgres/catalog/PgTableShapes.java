@@ -2,6 +2,7 @@ package dev.penstock.replicator.postgres.catalog;
 
 import dev.penstock.replicator.feed.CaptureFilter;
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.PartitionIdentity;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.TableShape;
@@ -214,6 +215,12 @@ public final class PgTableShapes {
                 names(numbers(row, "identity"), attributes),
                 new SourceSession.KeyFacts(
                         names(numbers(row, "primary_key"), attributes), row.getBoolean("is_deferrable"), kind == 'p'),
+                false,
+                new PartitionIdentity(
+                        row.getBoolean("has_full_leaf"),
+                        row.getArray("leaf_key") == null
+                                ? Optional.empty()
+                                : Optional.of(names(numbers(row, "leaf_key"), attributes))),
                 row.getLong("tuples"),
                 row.getLong("files"),
                 partitions(row),

@@ -91,7 +91,7 @@ public final class TableShapeSql {
                        array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint) %s) as identity,
                        array(select bytes{attname} from excluded e join pg_attribute a on a.attrelid = e.oid and a.attnum = e.number
                       where e.oid = c.oid or e.oid = any (cast(ancestors.ancestor_oids as oid[]))) as excluded,
-                list.numbers is not null as has_list, ancestors.*, attributes.*
+                list.numbers is not null as has_list, ancestors.*, attributes.*, leaf_identities.*
                 from pg_class c
                 left join lateral (
                     select r.oid, nullif(to_jsonb(r) -> 'prattrs', 'null') as numbers, to_jsonb(r) ->> 'prqual' as qual
@@ -145,6 +145,19 @@ public final class TableShapeSql {
                                    offset 0)) as created
                     from (select oid, (select relfilenode from pg_class where oid = down.oid) as file from down) leaf
                     where file <> 0) leaves
+                left join lateral (
+                    with keyed(names) as (
+                        select array(select attname from pg_attribute
+                                     where attrelid = i.indrelid and attnum = any ((cast(indkey as int2[]))[0 : indnkeyatts - 1]))
+                        from pg_index i
+                        where c.relkind = 'p' and indrelid = any (leaves.oids) and indimmediate and indisvalid
+                            and (select relreplident = 'd' and indisprimary or relreplident = 'i' and indisreplident
+                                 from pg_class where oid = i.indrelid))
+                    select exists (select from pg_class where oid = any (leaves.oids) and relreplident = 'f') as has_full_leaf,
+                        case when exists (select from keyed) then array(
+                            select cast(attnum as bigint) from pg_attribute a where attrelid = c.oid and attnum > 0
+                                and not exists (select from keyed where a.attname <> all (names)) order by 1) end as leaf_key
+                    where c.relkind = 'p' offset 0) leaf_identities on true
                 cross join lateral (
                     with recursive up(oid, depth) as (
                         select c.oid, 0

@@ -286,7 +286,7 @@ final class DocumentPlanner {
 
     private static List<String> key(TableShape shape, Published published) {
         // The key of documents has the columns of an index in the order of the table.
-        List<String> key = shape.key().primaryKey().isEmpty() ? shape.columns(shape::isKey) : shape.keyColumns();
+        List<String> key = shape.eventKey().primaryKey().isEmpty() ? shape.columns(shape::isKey) : shape.keyColumns();
         return published.columns.containsAll(key) ? key : List.of();
     }
 

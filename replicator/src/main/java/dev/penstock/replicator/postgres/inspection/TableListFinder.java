@@ -4,7 +4,6 @@ import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
-import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
@@ -103,9 +102,7 @@ public final class TableListFinder {
                         .findFirst()
                         .filter(parent -> table.isPartition())
                         .map(parent -> parent.name().text()),
-                table.identity() == Relation.Identity.INDEX
-                        ? table.identityIndex()
-                        : table.key().primaryKey(),
+                table.keyColumns(),
                 table.identity().name().toLowerCase(Locale.ROOT),
                 table.estimatedRows() < 0 ? OptionalLong.empty() : OptionalLong.of(table.estimatedRows()),
                 problem(table.unlogged(), rejection),

@@ -2,20 +2,22 @@ package dev.penstock.replicator.postgres.inspection;
 
 import dev.penstock.replicator.doctor.DatabaseState.Values;
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.IdentityRules;
 import dev.penstock.replicator.feed.KeySpelling;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
-import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.rows.ValueTrials;
+import dev.penstock.storage.model.RowIdentity;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds columns whose values need care. Stateless. */
@@ -70,12 +72,17 @@ final class ValueFinder {
     }
 
     private static Stream<String> leftOutOfOrder(TableShape table, CatalogView view) {
-        List<String> key = table.identity() == Relation.Identity.INDEX ? table.identityIndex() : table.keyColumns();
-        return table.publishedAttributes().stream()
-                .filter(one -> key.contains(one.name()))
-                .filter(one -> view.typeOf(one.column())
-                        .filter(type -> KeySpelling.of(type, one.nondeterministic()) == KeySpelling.SEVERAL)
-                        .isPresent())
+        RowIdentity identity = IdentityRules.identity(table.relation(), table.keyColumns(), table.partitionIdentity());
+        List<TableShape.Attribute> columns = table.publishedAttributes().stream()
+                .filter(one -> identity.columns().contains(one.name()))
+                .toList();
+        Function<TableShape.Attribute, KeySpelling> spelling = one -> view.typeOf(one.column())
+                .map(type -> KeySpelling.of(type, one.nondeterministic()))
+                .orElse(KeySpelling.ONE);
+        // Many whole rows have such a column, which slows a group down only if no other one tells them apart.
+        boolean hasNoOther = columns.stream().map(spelling).noneMatch(KeySpelling.ONE::equals);
+        return columns.stream()
+                .filter(one -> table.keyColumns().isEmpty() ? hasNoOther : spelling.apply(one) == KeySpelling.SEVERAL)
                 .map(one -> table.name().text() + "." + one.name());
     }
 }

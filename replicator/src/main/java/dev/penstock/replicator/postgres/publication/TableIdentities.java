@@ -167,6 +167,7 @@ public final class TableIdentities {
                 table.identityIndex(),
                 table.key().primaryKey(),
                 table.key().deferrable(),
+                !table.eventKey().equals(table.key()),
                 rows.getFirst().generated,
                 rows.stream().flatMap(row -> row.entry.stream()).toList());
     }

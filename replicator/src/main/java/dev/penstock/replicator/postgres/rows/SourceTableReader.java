@@ -118,7 +118,7 @@ public final class SourceTableReader implements AutoCloseable {
     }
 
     private static Table table(TableShape table, CatalogView view) {
-        List<String> primaryKey = table.key().primaryKey();
+        List<String> primaryKey = table.eventKey().primaryKey();
         List<String> index = table.identityIndex().equals(primaryKey) ? List.of() : table.identityIndex();
         return new Table(
                 table.publishedAttributes().stream()

@@ -175,14 +175,14 @@ public final class TableLookup {
         return new DatabaseState(
                 table,
                 relation,
-                table.key(),
+                table.eventKey(),
                 own.isEmpty() ? Map.of() : catalog.types(own),
                 table.keyColumns().stream()
                         .map(table.publishedColumns()::indexOf)
                         .toList(),
                 order,
                 rowFilter,
-                relation + " " + table.key() + " " + order + " " + rowFilter + " "
+                relation + " " + table.eventKey() + " " + order + " " + rowFilter + " "
                         + table.membership().terms(),
                 Math.max(0, table.estimatedRows()),
                 table.key().partitioned());

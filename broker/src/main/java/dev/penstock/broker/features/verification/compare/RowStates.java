@@ -4,6 +4,7 @@ import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,9 +37,9 @@ final class RowStates {
     static List<Object> identity(ChangeEvent event, TableVersion table) {
         Map<String, JsonSlice> values = JsonSlice.of(event.record()).members();
         List<Object> identity = new ArrayList<>(List.of(table.tableId()));
-        for (String column :
-                table.replicaIdentity() == TableVersion.ReplicaIdentity.INDEX ? table.identityColumns() : table.key()) {
-            identity.add(values.getOrDefault(column, JsonSlice.NULL).padded().written());
+        for (TableColumn column : table.orderColumns()) {
+            identity.add(
+                    values.getOrDefault(column.name(), JsonSlice.NULL).padded().written());
         }
         return identity;
     }

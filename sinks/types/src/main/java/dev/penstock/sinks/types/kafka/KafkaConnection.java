@@ -9,8 +9,8 @@ import dev.penstock.sinks.types.spi.AssumedVersions;
 import dev.penstock.sinks.types.spi.Leadership;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.RowIdentity;
 import dev.penstock.storage.model.TableName;
-import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -256,7 +256,7 @@ final class KafkaConnection implements AutoCloseable {
         }
     }
 
-    /** Postgres refuses the updates and deletes of a published table without a replica identity. The transform may hide that of the event. */
+    /** It asks the stored version, because the transform may hide the replica identity in that of the event. */
     private boolean mayChangeRows(SinkEvent event, SourceTables tables) {
         if (hasIdentity.size() >= MAX_REMEMBERED_VERSIONS) {
             hasIdentity.clear();
@@ -266,8 +266,7 @@ final class KafkaConnection implements AutoCloseable {
                         shown.number(),
                         number -> tables.versions()
                                 .version(number)
-                                .map(table -> table.replicaIdentity() == TableVersion.ReplicaIdentity.FULL
-                                        || !table.identityColumns().isEmpty())
+                                .map(RowIdentity::mayChangeRows)
                                 .orElse(true)))
                 .orElse(true);
     }
