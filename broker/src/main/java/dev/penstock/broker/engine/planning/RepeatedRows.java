@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows of which a replay repeats events, by the hashes in the index of their batches. A later event that meets one of them has to be
  * repeated too, and so its other keys join them. A whole table counts as repeated after a truncate, after a {@link KeyMigration}, and when
- * {@link #MAX_KEYS} is reached. Rows without a key are not followed. One thread.
+ * {@link #MAX_KEYS} is reached. So it does if the range has rows without hashes, as soon as any row of the table is updated or deleted. One thread.
  */
 public final class RepeatedRows {
 
@@ -22,6 +22,9 @@ public final class RepeatedRows {
     private static final class Table {
         final Keys keys = new Keys();
         boolean isWhole;
+
+        /** Whether the range has rows that no hash identifies. */
+        boolean hasUnknownRows;
 
         /** What the hashes of its last event depend on. */
         List<Object> hashed = List.of();
@@ -54,13 +57,14 @@ public final class RepeatedRows {
     /** Returns whether the keys of the event cannot be compared with those of the last one of its table. */
     public boolean followsMigration(LogBatch batch, int i, KeyOrder row) {
         Table table = find(batch, i, row);
-        return table != null && !table.hashed.equals(hashed(batch, i));
+        return table != null && !isUnrelated(batch, i, row, table) && !table.hashed.equals(hashed(batch, i));
     }
 
     /** Notes an event of the range. */
     public void add(LogBatch batch, int i, KeyOrder row) {
-        if (isOfRows(batch, i, row)) {
+        if (isOfRows(batch, i)) {
             Table table = open(batch, i, row);
+            table.hasUnknownRows |= isUnknown(row);
             boolean isKnown = table.keys.has(row.key()) || table.keys.has(row.oldKey());
             table.uncounted += isKnown || row.isBarrier() ? 0 : 1;
             table.isWhole |= row.isBarrier();
@@ -70,10 +74,16 @@ public final class RepeatedRows {
 
     /** Takes an event after the range, and returns whether it has to be repeated. */
     public boolean follow(LogBatch batch, int i, KeyOrder row) {
-        if (!isOfRows(batch, i, row) || (find(batch, i, row) == null && !moves.has(row.thirdKey()))) {
+        if (!isOfRows(batch, i)) {
             return false;
         }
+        Table found = find(batch, i, row);
+        if (found == null ? !moves.has(row.thirdKey()) : isUnrelated(batch, i, row, found)) {
+            return false;
+        }
+
         Table table = open(batch, i, row);
+        table.isWhole |= table.hasUnknownRows && !addsRow(batch, i);
         boolean isKnown = table.keys.has(row.key()) || table.keys.has(row.oldKey());
         if (!isKnown && !table.isWhole && !row.isBarrier() && !moves.has(row.thirdKey())) {
             return false;
@@ -90,11 +100,22 @@ public final class RepeatedRows {
         return true;
     }
 
-    private static boolean isOfRows(LogBatch batch, int i, KeyOrder row) {
+    private static boolean isUnknown(KeyOrder row) {
+        return row.key() == 0 && row.oldKey() == 0;
+    }
+
+    private static boolean addsRow(LogBatch batch, int i) {
+        return batch.columns().action(i) == Action.INSERT || batch.columns().action(i) == Action.READ;
+    }
+
+    /** A new row without a hash changes none of the range, so a table that only grows is not repeated, whatever its migrations are. */
+    private static boolean isUnrelated(LogBatch batch, int i, KeyOrder row, Table table) {
+        return isUnknown(row) && addsRow(batch, i) && !table.isWhole;
+    }
+
+    private static boolean isOfRows(LogBatch batch, int i) {
         EventSubject subject = batch.header().subjects().get(batch.columns().subject(i));
-        return subject.kind() == EventSubject.Type.TABLE
-                && batch.columns().action(i) != Action.SCHEMA
-                && (row.key() != 0 || row.oldKey() != 0);
+        return subject.kind() == EventSubject.Type.TABLE && batch.columns().action(i) != Action.SCHEMA;
     }
 
     private void keep(Table table, KeyOrder row, boolean isCounted) {

@@ -153,9 +153,12 @@ final class ReplayFeeder {
         /** Changes that lay hours apart must not race each other just because the group has no order. */
         private KeyOrder orderOf(ReplayLog.Event event) {
             if (group.config().ordering() == GroupConfig.Ordering.KEY) {
-                return ofGroup.at(event.batch(), event.index(), event.subjects());
+                return EventOrders.inReplay(
+                        ofGroup.at(event.batch(), event.index(), event.subjects()), event.batch(), event.index());
             }
-            return replay.reachesPresent() ? event.row() : KeyOrder.NONE;
+            return replay.reachesPresent()
+                    ? EventOrders.inReplay(event.row(), event.batch(), event.index())
+                    : KeyOrder.NONE;
         }
 
         ReplayCommand.FeedReplay command(long next, boolean isLast) {

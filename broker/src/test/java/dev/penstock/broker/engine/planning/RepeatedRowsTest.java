@@ -52,6 +52,18 @@ class RepeatedRowsTest {
         assertThat(rows.changed()).isEqualTo(1);
     }
 
+    @Test
+    void shouldRepeatATableWithoutHashesOnceOneOfItsRowsIsDeleted() {
+        LogBatch insert = append(Action.INSERT, 0, 0);
+        rows.add(insert, 0, rowOf(insert));
+
+        assertThat(follows(Action.INSERT, 0, 0)).isFalse();
+        assertThat(rows.changed()).isZero();
+        assertThat(follows(Action.DELETE, 0, 0)).isTrue();
+        assertThat(rows.changed()).isEqualTo(1);
+        assertThat(follows(Action.INSERT, 0, 0)).isTrue();
+    }
+
     private void inRange(long key, long oldKey) {
         LogBatch batch = append(Action.UPDATE, key, oldKey);
         rows.add(batch, 0, rowOf(batch));
