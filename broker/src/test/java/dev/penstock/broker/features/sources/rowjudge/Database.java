@@ -131,6 +131,10 @@ final class Database implements AutoCloseable {
                 .formatted(table.name(), typed("j"), condition.sql()));
     }
 
+    List<JsonNode> rows(String table) throws SQLException, IOException {
+        return json("select to_jsonb(t) from " + table + " t");
+    }
+
     /** Returns a subquery that gives the members of a JSON row their types and their first names. */
     private static String typed(String row) {
         return Arrays.stream(Column.values())
