@@ -33,7 +33,7 @@ final class GrantHandler {
     /** Limit of one command, well above the largest receive. */
     static final int MAX_GRANT = 10_000;
 
-    /** Limit of blocked keys per ordered group. At the limit the read position stays until some keys are free. */
+    /** Limit of blocked keys per ordered group below {@link Feature#SOURCE_DEFINITIONS}. From there on only the leader limits them. */
     static final int MAX_BLOCKED_KEYS = 120_000;
 
     /** Limit of changed blocked keys per grant: about 12 bytes each. */
@@ -88,7 +88,14 @@ final class GrantHandler {
         }
         List<Outgoing> out = outgoing(group, c, retries);
         if (group.ordered()) {
-            long blocked = new KeyOrderCheck(entry, group, state.earliest(group), c, out).firstBlocked();
+            long blocked = new KeyOrderCheck(
+                            entry,
+                            group,
+                            state.earliest(group),
+                            state.counters().featureLevel(),
+                            c,
+                            out)
+                    .firstBlocked();
             if (blocked >= 0) {
                 return notAvailable(group, blocked);
             }

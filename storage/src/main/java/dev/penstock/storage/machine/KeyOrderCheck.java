@@ -5,6 +5,7 @@ import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.model.BlockedKey;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.RedrivenOffset;
@@ -28,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Blocked keys are stored per key, not per event. Apply cannot read the log, and trusts the planner for the waiting
  * events of a key, with one check: an event is unblocked only if all of its keys are blocked at or below its offset,
- * and no key of a delivered event is blocked at or below its offset afterwards. So none is delivered twice.
+ * and no key of a delivered event is blocked at or below its offset afterwards. So none is delivered twice. The row of a
+ * {@linkplain BlockedKey#ofTable whole table} stands for all keys of its subject. The grant that moves it may block single keys in the range that
+ * it leaves.
  *
  * <p>A redriven message comes before the whole log: events of its keys wait for it, and it waits only for messages that
  * were redriven before it. So the first redriven message can always be delivered, and there is no circular wait.
@@ -44,9 +47,12 @@ final class KeyOrderCheck {
     private final Command.Grant grant;
     private final List<Outgoing> outgoing;
     private final Map<Long, BlockedKey> blocks = new TreeMap<>();
+    private final boolean blocksTables;
 
     /** @param earliest first offset of the log: events below it were trimmed, and wait no longer */
-    KeyOrderCheck(ApplyContext entry, Group group, long earliest, Command.Grant grant, List<Outgoing> outgoing) {
+    KeyOrderCheck(
+            ApplyContext entry, Group group, long earliest, int level, Command.Grant grant, List<Outgoing> outgoing) {
+        this.blocksTables = Feature.SOURCE_DEFINITIONS.isIn(level);
         this.entry = entry;
         this.group = group;
         this.earliest = earliest;
@@ -141,46 +147,75 @@ final class KeyOrderCheck {
         return behind >= 0 ? behind : firstBehindARedriven(lastRedrivenByKey);
     }
 
-    /** A key becomes blocked within the newly evaluated range, and its offset only rises. */
+    /** A key becomes blocked within the newly evaluated range, and otherwise its offset only rises. */
     private long firstMisplacedBlock() {
+        long ofTables = evaluatedOfTablesFrom();
         int blocked = group.blocked.size();
         for (BlockedKey block : blocks.values()) {
             BlockedKey prior = group.blocked.get(block.key());
             boolean ends = block.offset() == KeyPlan.NOTHING_WAITS;
-            if (prior == null && (ends || block.offset() < grant.previousReadPosition())) {
+            long least = Math.min(
+                    prior == null ? grant.previousReadPosition() : prior.offset(),
+                    block.isWholeTable() ? Long.MAX_VALUE : ofTables);
+            if (ends
+                    ? prior == null
+                    : block.offset() < least || (prior != null && block.subject() != prior.subject())) {
                 return Math.max(0, block.offset());
-            }
-            if (prior != null && !ends && (block.offset() < prior.offset() || block.subject() != prior.subject())) {
-                return block.offset();
             }
             blocked += (prior == null ? 1 : 0) - (ends ? 1 : 0);
         }
-        return blocked > GrantHandler.MAX_BLOCKED_KEYS ? grant.previousReadPosition() : -1;
+        return !blocksTables && blocked > GrantHandler.MAX_BLOCKED_KEYS ? grant.previousReadPosition() : -1;
+    }
+
+    /** Returns the lowest offset that the grant moves a table from. A row that has moved between partitions has a key in two of them. */
+    private long evaluatedOfTablesFrom() {
+        long from = Long.MAX_VALUE;
+        for (BlockedKey block : blocks.values()) {
+            if (block.isWholeTable()) {
+                from = Math.min(from, tableBlockedFrom(block.subject()));
+            }
+        }
+        return from;
+    }
+
+    /** Returns the offset before the grant, or {@link Long#MAX_VALUE} if the table is not blocked. */
+    private long tableBlockedFrom(long subject) {
+        BlockedKey table = blocksTables ? group.blocked.get(BlockedKey.tableKey(subject)) : null;
+        return table == null ? Long.MAX_VALUE : table.offset();
     }
 
     private boolean waits(KeyOrder order, long offset) {
+        // An unsettled event was delivered already.
+        return (tableBlockedFrom(order.subject()) <= offset || waitsAtItsKeys(order, offset))
+                && UnsettledReader.of(entry.tx, group).get(offset) == null;
+    }
+
+    private boolean waitsAtItsKeys(KeyOrder order, long offset) {
         for (long key : order.waitingKeys()) {
             BlockedKey prior = group.blocked.get(key);
             if (prior == null || prior.offset() > offset) {
                 return false;
             }
         }
-        // An unsettled event was delivered already.
-        return UnsettledReader.of(entry.tx, group).get(offset) == null;
+        return true;
     }
 
-    /** True if none of the event's keys is blocked at or below its offset after the grant. */
+    /** True if neither the event's table nor one of its keys is blocked at or below its offset after the grant. */
     private boolean isPassed(KeyOrder order, long offset) {
         if (RedrivenOffset.isAboveLog(offset) || (blocks.isEmpty() && group.blocked.size() == 0)) {
             return true;
         }
         for (long key : order.waitingKeys()) {
-            BlockedKey after = blocks.containsKey(key) ? blocks.get(key) : group.blocked.get(key);
-            if (after != null && after.offset() != KeyPlan.NOTHING_WAITS && after.offset() <= offset) {
+            if (staysBlocked(key, offset)) {
                 return false;
             }
         }
-        return true;
+        return !blocksTables || !staysBlocked(BlockedKey.tableKey(order.subject()), offset);
+    }
+
+    private boolean staysBlocked(long key, long offset) {
+        BlockedKey after = blocks.containsKey(key) ? blocks.get(key) : group.blocked.get(key);
+        return after != null && after.offset() != KeyPlan.NOTHING_WAITS && after.offset() <= offset;
     }
 
     /**
