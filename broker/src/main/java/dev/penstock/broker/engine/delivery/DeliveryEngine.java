@@ -49,6 +49,7 @@ final class DeliveryEngine {
     private final AppliedState state;
     private final BatchCache batches;
     private final int maxInFlight;
+    private final int maxBlockedKeys;
     private final GroupsByPhase groups;
     private final AppendGrants appendGrants;
     private final ReturningGroups returning = new ReturningGroups();
@@ -65,11 +66,18 @@ final class DeliveryEngine {
     /** The effects of a step that throws are returned by the next one. */
     private final List<DeliveryEffect> effects = new ArrayList<>();
 
-    DeliveryEngine(LeaderView leader, AppliedState state, BatchCache batches, int maxInFlight, long nowNanos) {
+    DeliveryEngine(
+            LeaderView leader,
+            AppliedState state,
+            BatchCache batches,
+            int maxInFlight,
+            int maxBlockedKeys,
+            long nowNanos) {
         this.leader = leader;
         this.state = state;
         this.batches = batches;
         this.maxInFlight = maxInFlight;
+        this.maxBlockedKeys = maxBlockedKeys;
         this.groups = new GroupsByPhase(batches, nowNanos);
         this.appendGrants = new AppendGrants(batches, maxInFlight);
     }
@@ -264,7 +272,7 @@ final class DeliveryEngine {
                 cursor.filter(),
                 batches,
                 cursor.ready,
-                cursor.blocked(view, of, term),
+                cursor.blocked(view, of, term, maxBlockedKeys),
                 group.acknowledged(),
                 mayLease,
                 logMillis,

@@ -54,6 +54,7 @@ public final class MessageDelivery implements AutoCloseable {
             ResponseMemory memory,
             Clock wallClock,
             int maxInFlightPerGroup,
+            int maxBlockedKeys,
             DeliveryPolicies policies,
             LongSupplier nanoTime) {
         this.submitter = submitter;
@@ -65,7 +66,8 @@ public final class MessageDelivery implements AutoCloseable {
         this.acknowledgements = acknowledgementsBy.apply(submitter);
         this.responder = new GrantResponder(
                 submitter, new MessageReader(state, batches), receiptHandles, readers, memory, filterFailures);
-        DeliveryEngine engine = new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, nanoTime.getAsLong());
+        DeliveryEngine engine =
+                new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, maxBlockedKeys, nanoTime.getAsLong());
         this.receives = new ReceiveService(engine, submitter, leader, state, responder, activities, nanoTime);
         this.sourceLog = policies.grantsWithAppends() ? new GrantSharingSubmitter(submitter, receives) : submitter;
         this.retries = new RetryService(commands, state, new Readers(readers), holds);

@@ -82,9 +82,9 @@ final class ReadCursor {
     }
 
     /** Returns the blocked events of an ordered group, and reads them from the state unless they continue it. */
-    BlockedEvents blocked(MachineView view, GroupState group, long term) {
+    BlockedEvents blocked(MachineView view, GroupState group, long term, int maxKeys) {
         BlockedEvents known = blockedOf(group, term);
-        blocked = known != null ? known : BlockedEvents.open(view, group);
+        blocked = known != null ? known : BlockedEvents.open(view, group, maxKeys);
         blockedTerm = term;
         return blocked;
     }

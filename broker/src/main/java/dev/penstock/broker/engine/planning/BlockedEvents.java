@@ -6,6 +6,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * replicated state has only the offset from which each key is blocked; the events are read from the log again after a
  * fail-over. The first {@link #MAX_LINE} of each key are in memory, and at least one of every key, so that no key
  * displaces another; once they are delivered the log is read on from there. So a key may have millions of blocked
- * events, and those that are not read cost nothing.
+ * events, and those that are not read cost nothing. The events of {@link BlockedTables} are in no line.
  *
  * <p>Runs ahead of the replicated state: what is evaluated but not proposed yet is only here, and dropped with this
  * object when a proposal is refused. Owned by the thread that plans.
@@ -35,11 +36,14 @@ public final class BlockedEvents {
     /** Offsets in memory for one key: as many as a receive over HTTP may ask for. */
     static final int MAX_LINE = 1_000;
 
-    /** Blocked keys in the state: the machine's limit, less those that a plan may add. */
-    static final int MAX_KEYS = 110_000;
+    /** Blocked keys that any table may use up. It is the limit of a machine that cannot block tables, less those that a plan may add. */
+    public static final int MAX_KEYS = 110_000;
+
+    /** As many keys again are reserved for the tables that have few, in so many shares. */
+    private static final int RESERVED_SHARES = 100;
 
     /** Key changes in one plan: the machine takes twice as many. */
-    static final int MAX_MOVED = 10_000;
+    private static final int MAX_MOVED = 10_000;
 
     /** Key changes in one plan, including those that must be written for a barrier to pass. */
     private static final int MAX_REPORTED = 15_000;
@@ -63,6 +67,9 @@ public final class BlockedEvents {
     private final Set<Long> unreportedSubjects = new HashSet<>();
 
     final MigrationWaits migrations = new MigrationWaits();
+    final BlockedTables tables = new BlockedTables();
+
+    private final int maxKeys;
 
     private long readPosition;
     private long evaluated;
@@ -73,14 +80,20 @@ public final class BlockedEvents {
     /** Lines that are not in {@link #replicated}. */
     private int unreplicated;
 
-    private BlockedEvents(long readPosition) {
+    private BlockedEvents(long readPosition, int maxKeys) {
+        this.maxKeys = maxKeys;
         this.readPosition = readPosition;
         this.evaluated = readPosition;
     }
 
-    public static BlockedEvents open(MachineView view, GroupState group) {
-        BlockedEvents events = new BlockedEvents(group.readPosition());
+    /** @param maxKeys see {@link #MAX_KEYS} */
+    public static BlockedEvents open(MachineView view, GroupState group, int maxKeys) {
+        BlockedEvents events = new BlockedEvents(group.readPosition(), maxKeys);
         for (BlockedKey blocked : view.blocked(group)) {
+            if (blocked.isWholeTable()) {
+                events.tables.open(blocked);
+                continue;
+            }
             events.replicated.add(blocked.key());
             BlockedOffsets line = events.begin(blocked.key(), blocked.subject());
             line.unreadFrom(blocked.offset());
@@ -100,9 +113,7 @@ public final class BlockedEvents {
      * subject.
      */
     public void freed(long key) {
-        if (lines.containsKey(key)) {
-            candidates.add(key);
-        }
+        candidateAgain(key);
         candidates.addAll(keysOfSubject.getOrDefault(key, Set.of()));
     }
 
@@ -112,6 +123,7 @@ public final class BlockedEvents {
             return;
         }
         earliest = start;
+        tables.wakeAll();
         for (BlockedOffsets line : List.copyOf(lines.values())) {
             if (line.lowerBound() < start) {
                 indexed -= line.dropBelow(start);
@@ -135,7 +147,7 @@ public final class BlockedEvents {
     }
 
     public boolean isEmpty() {
-        return lines.isEmpty();
+        return lines.isEmpty() && tables.isEmpty();
     }
 
     // ---- for the planner ----
@@ -161,17 +173,49 @@ public final class BlockedEvents {
         return !candidates.isEmpty();
     }
 
+    long earliest() {
+        return earliest;
+    }
+
     /** Number of keys blocked in the state, now or once the evaluated events are proposed. */
     int keys() {
         return replicated.size() + unreplicated;
     }
 
-    int movedKeys() {
-        return moved.size();
+    /** Whether these are all that a group may have if it cannot block tables. */
+    boolean isFull() {
+        return keys() >= maxKeys;
+    }
+
+    /** Whether the event may be blocked by its keys. A table that has used up the common keys leaves the reserved ones to the others. */
+    boolean hasRoomFor(KeyOrder order) {
+        return lines.size() < maxKeys
+                || Arrays.stream(order.waitingKeys()).allMatch(lines::containsKey)
+                || (lines.size() < 2 * maxKeys
+                        && keysOfSubject.getOrDefault(order.subject(), Set.of()).size() <= maxKeys / RESERVED_SHARES);
+    }
+
+    /** Whether the next grant has to write as many keys and tables as it should. */
+    boolean hasMovedEnough() {
+        return moved.size() + tables.changes() >= MAX_MOVED;
+    }
+
+    /** Whether the log is being read for a key of this event of a blocked table, and has been read past it. Its line could not take it yet. */
+    boolean isReadPast(KeyOrder order, long offset) {
+        for (long key : order.waitingKeys()) {
+            BlockedOffsets line = lines.get(key);
+            if (line != null && !line.isComplete() && line.unreadFrom() >= offset) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** True if an earlier blocked event blocks this one. */
     boolean holds(KeyOrder order, long offset) {
+        if (tables.blockedFrom(order.subject()) < offset) {
+            return true;
+        }
         if (lines.isEmpty()) {
             return false;
         }
@@ -215,7 +259,7 @@ public final class BlockedEvents {
         return true;
     }
 
-    /** The event at the end of what was evaluated is passed by. */
+    /** The event is passed by. It is the first that has not been evaluated, of the group or of its table. */
     void block(KeyOrder order, long offset) {
         for (long key : order.waitingKeys()) {
             BlockedOffsets line = lines.get(key);
@@ -228,7 +272,6 @@ public final class BlockedEvents {
                 keep(line, offset);
             }
         }
-        evaluated = offset + 1;
     }
 
     /** False if it is left in the log, and with it all that follow. */
@@ -253,8 +296,22 @@ public final class BlockedEvents {
                 .orElse(evaluated);
     }
 
-    /** The event waits, if all of its keys do. */
+    /** Up to where the log is to be read. */
+    long readUntil() {
+        return unread.values().stream().mapToLong(this::endOf).max().orElse(evaluated);
+    }
+
+    /** No event from here on is in the line. The key of a move can have one in another table, shortly after its own table's offset. */
+    private long endOf(BlockedOffsets line) {
+        long table = tables.blockedFrom(line.subject);
+        return table < evaluated ? Math.min(evaluated, table + PartitionMoves.MAX_DISTANCE) : evaluated;
+    }
+
+    /** The event waits in the lines of its keys if all of them are blocked, and its table is not. */
     void read(KeyOrder order, long offset) {
+        if (tables.blockedFrom(order.subject()) <= offset) {
+            return;
+        }
         for (long key : order.waitingKeys()) {
             BlockedOffsets line = lines.get(key);
             if (line == null || line.lowerBound() > offset) {
@@ -281,7 +338,7 @@ public final class BlockedEvents {
             if (line.unreadFrom() > offset) {
                 continue;
             }
-            line.unreadFrom(offset < evaluated ? offset : BlockedOffsets.ALL_READ);
+            line.unreadFrom(offset < endOf(line) ? offset : BlockedOffsets.ALL_READ);
             if (line.isComplete()) {
                 unread.remove(line.key);
                 if (line.isEmpty()) {
@@ -326,6 +383,7 @@ public final class BlockedEvents {
     }
 
     void candidateAgain(long key) {
+        tables.wake(key);
         if (lines.containsKey(key)) {
             candidates.add(key);
         }
@@ -363,6 +421,7 @@ public final class BlockedEvents {
             }
             if (key == line.subject) {
                 // Others of the subject may have been blocked by this one.
+                tables.wake(key);
                 candidates.addAll(keysOfSubject.getOrDefault(key, Set.of()));
             }
             if (line.isEmpty() && line.isComplete()) {
@@ -424,11 +483,10 @@ public final class BlockedEvents {
      * @param goesOut whether the plan hands out anything
      */
     List<BlockedKey> blocks(boolean goesOut) {
-        if (!goesOut && moved.isEmpty() && ended.size() < MANY_ENDED) {
+        if (!goesOut && moved.isEmpty() && tables.changes() == 0 && ended.size() < MANY_ENDED) {
             return List.of();
         }
-        for (Iterator<Map.Entry<Long, Long>> i = ended.entrySet().iterator();
-                i.hasNext() && moved.size() < MAX_MOVED; ) {
+        for (Iterator<Map.Entry<Long, Long>> i = ended.entrySet().iterator(); i.hasNext() && !hasMovedEnough(); ) {
             Map.Entry<Long, Long> next = i.next();
             moved.put(next.getKey(), next.getValue());
             i.remove();
@@ -442,6 +500,7 @@ public final class BlockedEvents {
                 blocks.add(new BlockedKey(key, KeyPlan.NOTHING_WAITS, moved.getOrDefault(key, 0L)));
             }
         }
+        tables.addChangesTo(blocks);
         return blocks;
     }
 
@@ -457,6 +516,7 @@ public final class BlockedEvents {
             }
         }
         moved.clear();
+        tables.proposed();
         unreplicated = 0;
         readPosition = evaluated;
         unreportedSubjects.forEach(this::candidateAgain);

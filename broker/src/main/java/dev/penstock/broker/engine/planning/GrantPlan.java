@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyPlan;
@@ -50,7 +51,8 @@ public record GrantPlan(
     public boolean isWorthAnEntry() {
         return delays.count() > 0
                 || newReadPosition - previousReadPosition >= EMPTY_GRANT_OFFSETS
-                || keys.blocks().size() >= EMPTY_GRANT_KEYS;
+                || keys.blocks().size() >= EMPTY_GRANT_KEYS
+                || keys.blocks().stream().anyMatch(BlockedKey::isWholeTable);
     }
 
     public Command.Grant grant(GroupState group, long visibilityMillis) {

@@ -68,6 +68,11 @@ final class KeyBlocking {
                 || (order.isBarrier() && !redriven && !blocked.reportsSubject(order.subject(), offset));
     }
 
+    /** Returns whether an event at this offset would be blocked whatever its keys, because it follows a barrier. */
+    boolean isBehindBarrier(long subject, long offset, KeyedPicks picks) {
+        return isBlocked(new KeyOrder(0, 0, subject), offset, picks);
+    }
+
     private boolean meetsRound(KeyOrder order, KeyedPicks picks) {
         return (!subjectsOut.isEmpty() && isOut(order))
                 || picks.excludes(order)

@@ -27,7 +27,7 @@ final class MigrationWaits {
     /** By the number of the version. */
     private final Map<Integer, Wait> waits = new HashMap<>();
 
-    /** Returns whether an event of this version has to wait. If so, {@link #release} will name these keys. */
+    /** Returns whether an event of this version has to wait. If so, {@link #release} will name its keys and its subject. */
     boolean holds(
             TableVersion version, KeyOrder order, Supplier<StreamTables> tables, Predicate<KeyMigration> isPending) {
         if (free.contains(version.number())) {
@@ -44,6 +44,7 @@ final class MigrationWaits {
             return false;
         }
         Arrays.stream(order.waitingKeys()).forEach(wait.keys::add);
+        wait.keys.add(order.subject());
         return true;
     }
 

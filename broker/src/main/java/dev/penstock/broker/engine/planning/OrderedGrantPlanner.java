@@ -1,7 +1,9 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DelayPlan;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
@@ -20,9 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Plans the grants of an ordered group. Beside its {@link ReadyMessages} it takes events whose keys were blocked, and then
  * new events. An event is granted if no earlier one with a key in common is unsettled or blocked, unless that one
  * precedes it in the same response; else it is blocked, and its keys with it ({@link BlockedEvents}). A barrier is granted
- * alone, once nothing of its subject is unsettled or blocked before it. Events after a {@link KeyMigration} are blocked
- * in the same way. A delayed event ends the plan: all that follow
+ * alone, once nothing of its subject is unsettled or blocked before it. A delayed event ends the plan: all that follow
  * have to wait longer. {@link ReplayedMessages} get the room that is left.
+ *
+ * <p>An event blocks its whole table in place of its keys if it is a barrier, follows one or a {@link KeyMigration}, or finds no room for its keys.
+ * The group reads on, and the table catches up later ({@link TableCatchUp}).
  *
  * <p>Reads the applied state and the log; changes only the blocked events. Apply checks every plan.
  */
@@ -34,12 +38,28 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     /** Beyond this size a receive shrinks by what stays leased, because the more is leased, the more keys meet. */
     private static final int MAX_BESIDE_OTHERS = 1_000;
 
+    /** How an event waits. */
+    private enum Wait {
+        NONE,
+        AT_ITS_KEYS,
+        /** With its table, until the subject is freed. */
+        FOR_ITS_TABLE,
+        /** With its table, for something that nothing announces. Each plan looks at it again. */
+        WITH_ITS_TABLE
+    }
+
     private final MachineView view;
     private final GroupState group;
     private final GroupFilter filter;
     private final ValueFilter values;
     private final EventOrders orders;
     private final @Nullable RowVersions versions;
+    /** Each instance is asked for rising offsets, so the blocked tables have their own. */
+    private final @Nullable RowVersions earlierVersions;
+
+    /** If not, the group stops reading when it has too many blocked keys. A queue is a single subject, and a sink stores one position. */
+    private final boolean blocksTables;
+
     private final BatchCache batches;
     private final ReadyMessages ready;
     private final BlockedEvents blocked;
@@ -96,9 +116,12 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         this.next = next;
         this.end = next != null ? next.endOffset() : stream.end();
-        this.versions = group.config().mode() == GroupConfig.Mode.ROWS
-                ? new RowVersions(view, group, filter, values, batches, end, nowMillis)
-                : null;
+        boolean isRows = group.config().mode() == GroupConfig.Mode.ROWS;
+        this.versions = isRows ? new RowVersions(view, group, filter, values, batches, end, nowMillis) : null;
+        this.earlierVersions = isRows ? new RowVersions(view, group, filter, values, batches, end, nowMillis) : null;
+        this.blocksTables = Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel())
+                && group.config().queue().isEmpty()
+                && !group.config().isSink();
         blocked.trimmedTo(Math.max(stream.earliest(), group.startOffset()));
         this.ready = new ReadyMessages(view, group, readyCursor, nowMillis);
         this.held = group.leased() - acks.size();
@@ -186,15 +209,14 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 return false;
             }
             // What waits behind it may follow it in this response.
-            for (long key : message.order().waitingKeys()) {
-                blocked.candidateAgain(key);
-            }
+            lookAgain(message.order());
             return true;
         }
 
         @Override
         public boolean takeNew() {
             boolean waitingLeft = pickWaiting(picks);
+            waitingLeft |= catchUp(picks);
             return pickFresh(picks, blocked.evaluated() + UnorderedGrantPlanner.READ_BUDGET) || waitingLeft;
         }
     }
@@ -263,7 +285,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             return;
         }
         long at = blocked.readFrom();
-        long to = Math.min(blocked.evaluated(), at + UnorderedGrantPlanner.READ_BUDGET);
+        long to = Math.min(blocked.readUntil(), at + UnorderedGrantPlanner.READ_BUDGET);
         while (at < to && blocked.wantsReading() && !values.isSpent()) {
             LogBatch batch = batchAt(at);
             boolean[] wanted = filter.subjects(batch);
@@ -279,6 +301,67 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         blocked.readTo(at);
     }
 
+    // ---- what waited with its table ----
+
+    /** True if a further plan may find more. */
+    private boolean catchUp(KeyedPicks picks) {
+        if (picks.full || !blocked.tables.isAnyAwake()) {
+            return false;
+        }
+        // A plan ends at the first event of a blocked table in the batch that is not stored yet.
+        long to = next == null ? blocked.evaluated() : Math.min(blocked.evaluated(), next.baseOffset());
+        return new TableCatchUp(blocked.tables, new EarlierEvents(picks), blocked.earliest(), to).run();
+    }
+
+    private final class EarlierEvents implements TableCatchUp.Events {
+
+        private final KeyedPicks picks;
+        private @Nullable LogBatch current;
+        private boolean[] wanted = {};
+        private long[] subjects = {};
+
+        EarlierEvents(KeyedPicks picks) {
+            this.picks = picks;
+        }
+
+        @Override
+        public @Nullable KeyOrder orderAt(long offset) {
+            LogBatch batch = batchOf(offset);
+            int i = (int) (offset - batch.baseOffset());
+            return matches(batch, i, wanted) ? values.order(orders, batch, i, subjects) : null;
+        }
+
+        @Override
+        public TableCatchUp.Outcome evaluate(KeyOrder order, long offset) {
+            LogBatch batch = batchOf(offset);
+            int i = (int) (offset - batch.baseOffset());
+            Wait wait = blocked.isReadPast(order, offset) ? Wait.WITH_ITS_TABLE : waitOf(batch, i, order, picks);
+            if (wait == Wait.NONE) {
+                return pick(picks, batch, i, order, earlierVersions)
+                        ? TableCatchUp.Outcome.PASSED
+                        : TableCatchUp.Outcome.LEFT;
+            }
+            block(order, offset, wait);
+            return wait == Wait.AT_ITS_KEYS ? TableCatchUp.Outcome.PASSED : TableCatchUp.Outcome.WAITS;
+        }
+
+        @Override
+        public boolean isSpent() {
+            return values.isSpent() || blocked.hasMovedEnough();
+        }
+
+        private LogBatch batchOf(long offset) {
+            LogBatch batch = current;
+            if (batch == null || offset < batch.baseOffset() || offset >= batch.endOffset()) {
+                batch = batchAt(offset);
+                current = batch;
+                wanted = filter.subjects(batch);
+                subjects = EventOrders.subjects(batch);
+            }
+            return batch;
+        }
+    }
+
     // ---- what was never evaluated ----
 
     /** True if it ended before all was evaluated, and more could be evaluated now. */
@@ -292,10 +375,10 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 group.config().queue().isPresent() ? leftToOthers(picks) : Collections.emptyNavigableSet();
         long passed = leftToOthers.isEmpty() ? 0 : leftToOthers.last() + 1;
         while ((!picks.full || blocked.evaluated() < passed) && blocked.evaluated() < Math.min(end, budgetEnd)) {
-            if (blocked.keys() >= BlockedEvents.MAX_KEYS) {
+            if (mustStopReading()) {
                 return false;
             }
-            if (blocked.movedKeys() >= BlockedEvents.MAX_MOVED || values.isSpent()) {
+            if (blocked.hasMovedEnough() || values.isSpent()) {
                 return true;
             }
             long from = blocked.evaluated();
@@ -347,35 +430,110 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 return;
             }
             KeyOrder order = values.order(orders, batch, i, subjects);
-            boolean isLeft = leftToOthers.contains(offset);
-            if (isLeft || blocking.waitsAtMigration(batch, i, order) || blocking.isBlocked(order, offset, picks)) {
+            if (blocked.tables.blockedFrom(order.subject()) <= offset) {
                 if (next != null) {
                     hasStopped = true;
                     return;
                 }
-                block(order, offset, isLeft);
-                if (blocked.movedKeys() >= BlockedEvents.MAX_MOVED || blocked.keys() >= BlockedEvents.MAX_KEYS) {
+                blocked.evaluatedTo(offset + 1);
+                continue;
+            }
+            boolean isLeft = leftToOthers.contains(offset);
+            Wait wait = isLeft ? Wait.AT_ITS_KEYS : waitOf(batch, i, order, picks);
+            if (wait != Wait.NONE) {
+                if (next != null) {
+                    hasStopped = true;
                     return;
                 }
-            } else if (versions != null && versions.isSuperseded(batch, i)) {
+                block(order, offset, wait);
+                if (isLeft) {
+                    lookAgain(order);
+                }
                 blocked.evaluatedTo(offset + 1);
-            } else if (picks.take(offset, order, batch.columns().valueBytes(i))) {
-                blocked.noteOut(order, offset);
+                if (blocked.hasMovedEnough() || mustStopReading()) {
+                    return;
+                }
+            } else if (pick(picks, batch, i, order, versions)) {
                 blocked.evaluatedTo(offset + 1);
             } else if (leftToOthers.higher(offset) != null) {
-                block(order, offset, true);
+                blocked.block(order, offset);
+                lookAgain(order);
+                blocked.evaluatedTo(offset + 1);
             } else {
                 return;
             }
         }
     }
 
-    private void block(KeyOrder order, long offset, boolean isFree) {
-        blocked.block(order, offset);
-        if (isFree) {
-            for (long key : order.waitingKeys()) {
-                blocked.candidateAgain(key);
+    private boolean mustStopReading() {
+        return !blocksTables && blocked.isFull();
+    }
+
+    // ---- one event that is evaluated for the first time ----
+
+    private Wait waitOf(LogBatch batch, int i, KeyOrder order, KeyedPicks picks) {
+        long offset = batch.baseOffset() + i;
+        if (followsBlockedMove(batch, i, order)) {
+            return Wait.WITH_ITS_TABLE;
+        }
+        boolean atMigration = blocking.waitsAtMigration(batch, i, order);
+        if (!atMigration && !blocking.isBlocked(order, offset, picks)) {
+            return Wait.NONE;
+        }
+        if (!blocksTables) {
+            return Wait.AT_ITS_KEYS;
+        }
+        if (atMigration || order.isBarrier() || blocking.isBehindBarrier(order.subject(), offset, picks)) {
+            return Wait.FOR_ITS_TABLE;
+        }
+        return blocked.hasRoomFor(order) ? Wait.AT_ITS_KEYS : Wait.WITH_ITS_TABLE;
+    }
+
+    /** Whether the event inserts a row whose delete waits with another partition. No line has the key that the two share. */
+    private boolean followsBlockedMove(LogBatch batch, int i, KeyOrder order) {
+        if (order.thirdKey() == 0 || blocked.tables.isEmpty() || batch.columns().action(i) != Action.INSERT) {
+            return false;
+        }
+        long offset = batch.baseOffset() + i;
+        for (long at = offset - 1; at >= Math.max(blocked.earliest(), offset - PartitionMoves.MAX_DISTANCE); at--) {
+            LogBatch of = at >= batch.baseOffset() ? batch : batchAt(at);
+            int j = (int) (at - of.baseOffset());
+            if (of.columns().action(j) == Action.DELETE && PartitionMoves.key(of, j) == order.thirdKey()) {
+                long subject =
+                        values.order(orders, of, j, EventOrders.subjects(of)).subject();
+                return blocked.tables.blockedFrom(subject) <= at && matches(of, j, filter.subjects(of));
             }
+        }
+        return false;
+    }
+
+    /** Grants a free event, or leaves it out for a newer version. Returns false if the response is full. */
+    private boolean pick(KeyedPicks picks, LogBatch batch, int i, KeyOrder order, @Nullable RowVersions newer) {
+        if (newer != null && newer.isSuperseded(batch, i)) {
+            return true;
+        }
+        long offset = batch.baseOffset() + i;
+        if (!picks.take(offset, order, batch.columns().valueBytes(i))) {
+            return false;
+        }
+        blocked.noteOut(order, offset);
+        return true;
+    }
+
+    private void block(KeyOrder order, long offset, Wait wait) {
+        if (wait == Wait.AT_ITS_KEYS) {
+            blocked.block(order, offset);
+            return;
+        }
+        blocked.tables.block(order.subject(), offset);
+        if (wait == Wait.FOR_ITS_TABLE) {
+            blocked.tables.sleep(order.subject());
+        }
+    }
+
+    private void lookAgain(KeyOrder order) {
+        for (long key : order.waitingKeys()) {
+            blocked.candidateAgain(key);
         }
     }
 

@@ -14,6 +14,9 @@ final class PartitionMoves {
     /** A trigger of the new partition can write to other tables between the two events. */
     private static final int MAX_EVENTS_BETWEEN = 16;
 
+    /** The offsets of the two events differ by at most this. */
+    static final int MAX_DISTANCE = MAX_EVENTS_BETWEEN + 2;
+
     private PartitionMoves() {}
 
     /** Returns 0 if the event is no part of a move. A delete and an insert of different rows can look like one, and then only wait longer. */

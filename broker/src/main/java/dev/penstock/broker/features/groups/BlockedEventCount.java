@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The number of events of an ordered group below its read position that wait for an earlier one of their key. Stateless. */
+/** The number of events of an ordered group below its read position that wait for an earlier one of their key or table. Stateless. */
 final class BlockedEventCount {
 
     private BlockedEventCount() {}
@@ -49,6 +49,9 @@ final class BlockedEventCount {
     }
 
     private static boolean isBlocked(KeyOrder order, long offset, Map<Long, Long> firstOfKey) {
+        if (firstOfKey.getOrDefault(BlockedKey.tableKey(order.subject()), Long.MAX_VALUE) <= offset) {
+            return true;
+        }
         for (long key : order.waitingKeys()) {
             if (firstOfKey.getOrDefault(key, Long.MAX_VALUE) > offset) {
                 return false;

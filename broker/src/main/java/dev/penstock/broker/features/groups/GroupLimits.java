@@ -4,6 +4,7 @@ import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.DeliveryPolicies;
+import dev.penstock.broker.engine.planning.BlockedEvents;
 import dev.penstock.storage.machine.MachineView;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +16,16 @@ import java.util.function.ToIntFunction;
  * Limits of a cluster's groups. The leader checks them when a group is created, so a cluster that has more keeps working.
  *
  * @param inFlightPerGroup leased messages of one group
+ * @param blockedKeysPerGroup see {@link BlockedEvents#MAX_KEYS}
  * @param groups all groups, with queues and webhooks
  * @param policies the optimisations that delivery may use
  */
-public record GroupLimits(int inFlightPerGroup, int groups, int webhooks, DeliveryPolicies policies) {
+public record GroupLimits(
+        int inFlightPerGroup, int blockedKeysPerGroup, int groups, int webhooks, DeliveryPolicies policies) {
+
+    public GroupLimits(int inFlightPerGroup, int groups, int webhooks, DeliveryPolicies policies) {
+        this(inFlightPerGroup, BlockedEvents.MAX_KEYS, groups, webhooks, policies);
+    }
 
     public GroupLimits(int inFlightPerGroup, int groups, int webhooks) {
         this(inFlightPerGroup, groups, webhooks, DeliveryPolicies.ALL);

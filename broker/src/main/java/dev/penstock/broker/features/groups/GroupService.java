@@ -128,6 +128,7 @@ public final class GroupService implements AutoCloseable {
                 memory,
                 wallClock,
                 limits.inFlightPerGroup(),
+                limits.blockedKeysPerGroup(),
                 limits.policies(),
                 nanoTime);
         this.descriptions = new GroupDescriptions(state, batches, delivery.filterFailures(), wallClock, nanoTime);

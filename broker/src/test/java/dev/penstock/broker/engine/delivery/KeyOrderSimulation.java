@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.events.KeyedEvents;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.BlockedEvents;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
+import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.RetentionCommand;
@@ -32,6 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /** Random consumers, faults and changes around one ordered group, with a {@link KeyOrderChecker} as the judge. One run, one thread. */
 class KeyOrderSimulation {
@@ -75,6 +78,18 @@ class KeyOrderSimulation {
     /** Whether some receives have acknowledgements, also of leases that have run out. */
     boolean carries;
 
+    /** The blocked keys that any table may use up. */
+    int maxKeys = BlockedEvents.MAX_KEYS;
+
+    /** Whether the consumers end with a time in which they fail on all orders, and take all other messages. */
+    boolean failsOrders;
+
+    /** The events of other tables that are not settled after that time. */
+    List<Integer> stoppedByOrders = List.of();
+
+    /** The most rows of blocked keys and tables in that time. */
+    long mostBlocked;
+
     private final Map<Long, Integer> dead = new TreeMap<>();
     long deaths;
     long putBack;
@@ -85,7 +100,8 @@ class KeyOrderSimulation {
     void run(long seed) {
         Random random = new Random(seed);
         KeyedEvents events = new KeyedEvents(log, random, seed % 2 == 0 ? 3 : 40);
-        SteppedGroups groups = new SteppedGroups(log, new BatchCache(1 << 20), seed % 3 == 0 ? 7 : 1_000, nanos::get);
+        GroupLimits limits = new GroupLimits(seed % 3 == 0 ? 7 : 1_000, maxKeys, 1, 1, DeliveryPolicies.ALL);
+        SteppedGroups groups = new SteppedGroups(log, new BatchCache(1 << 20), limits, nanos::get);
         GroupConfig.Mode mode = rows ? GroupConfig.Mode.ROWS : GroupConfig.Mode.CHANGES;
         TreeMap<String, List<String>> columns = new TreeMap<>();
         if (byCustomer) {
@@ -135,7 +151,56 @@ class KeyOrderSimulation {
             takeWhatIsOnItsWay(groups);
             live = false;
         }
+        if (failsOrders) {
+            drain(groups);
+            failOrders(random, events, groups);
+        }
         drain(groups);
+    }
+
+    /** A failed message waits for longer than this takes, so each is received once. */
+    private void failOrders(Random random, KeyedEvents events, SteppedGroups groups) {
+        for (int burst = 0; burst < 20; burst++) {
+            events.append(1 + random.nextInt(60));
+            if (random.nextInt(4) == 0) {
+                log.lead(false);
+                groups.round();
+                log.lead(true);
+            }
+            while (receiveNext(groups, 1 + random.nextInt(30))) {
+                for (int offset : new TreeSet<>(receipts.keySet())) {
+                    if (isOrder(offset)) {
+                        await(groups.service().nack("g", List.of(receipts.remove(offset)), 90_000), groups);
+                    } else {
+                        settle(groups, offset);
+                    }
+                }
+                groups.round();
+            }
+            try (MachineView view = machine.openView()) {
+                mostBlocked =
+                        Math.max(mostBlocked, view.group("g").orElseThrow().blocked());
+            }
+        }
+        stoppedByOrders = IntStream.range(0, seen.size())
+                .filter(offset -> checker.matches(offset) && !isOrder(offset) && !checker.isSettled(offset))
+                .boxed()
+                .toList();
+    }
+
+    private boolean isOrder(int offset) {
+        return seen.get(offset).table().equals("orders");
+    }
+
+    /** Returns whether a message came. */
+    private boolean receiveNext(SteppedGroups groups, int max) {
+        receipts.clear();
+        receive(groups, max, OptionalLong.empty(), 1 << 20, false);
+        for (int i = 0; i < 20 && !asked.isEmpty(); i++) {
+            groups.round();
+            check();
+        }
+        return !receipts.isEmpty();
     }
 
     private void raiseLevel() {
@@ -386,13 +451,7 @@ class KeyOrderSimulation {
         }
         int rounds = 0;
         while (rounds < 100_000) {
-            receipts.clear();
-            receive(groups, 50, OptionalLong.empty(), 1 << 20, false);
-            for (int i = 0; i < 20 && !asked.isEmpty(); i++) {
-                groups.round();
-                check();
-            }
-            if (receipts.isEmpty()) {
+            if (!receiveNext(groups, 50)) {
                 return;
             }
             for (int offset : new TreeSet<>(receipts.keySet())) {

@@ -114,6 +114,44 @@ class KeyOrderSimulationTest extends KeyOrderSimulation {
         }
     }
 
+    /** Promise 10: Healthy messages go on. */
+    @ParameterizedTest
+    @ValueSource(longs = {81, 82, 83, 85})
+    void shouldNeverStopATableForTheFailingMessagesOfAnother(long seed) {
+        maxKeys = 3;
+        failsOrders = true;
+        byCustomer = seed > 82;
+        shouldNeverDeliverALaterChangeOfAKeyBeforeAnEarlierOneIsSettled(seed);
+        assertThat(stoppedByOrders)
+                .as("seed %d: unsettled events of customers", seed)
+                .isEmpty();
+        assertThat(mostBlocked).as("rows of blocked keys and tables").isBetween(1L, 4L * maxKeys);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldKeepTheOrderWhileTablesHaveNoRoomForTheirKeys() {
+        Seed.forEach(Seed.draw(6), seed -> {
+            KeyOrderSimulation one = new KeyOrderSimulation();
+            int kind = Math.floorMod(seed, 7);
+            one.maxKeys = 1 + Math.floorMod(seed, 5);
+            one.byCustomer = Math.floorMod(seed, 11) < 3;
+            one.live = kind == 0;
+            one.mortal = kind == 1;
+            one.rows = kind == 2;
+            one.trims = kind == 3;
+            one.changes = kind == 4;
+            one.carries = kind <= 2 || kind == 5;
+
+            one.run(seed);
+
+            assertThat(IntStream.range(one.checker.earliest(), one.seen.size())
+                            .filter(offset -> one.checker.isAlwaysWanted(offset) && !one.checker.isSettled(offset)))
+                    .as("unsettled with seed %d", seed)
+                    .isEmpty();
+        });
+    }
+
     /** Rows move from one customer to another, and some events lack the customer. */
     @ParameterizedTest
     @ValueSource(longs = {51, 52, 53})

@@ -48,6 +48,8 @@ abstract class OnOrderedGroup {
     @Nullable
     BlockedEvents blocked;
 
+    int maxKeys = BlockedEvents.MAX_KEYS;
+
     private long planVersion;
 
     @BeforeEach
@@ -124,6 +126,25 @@ abstract class OnOrderedGroup {
         return ("{\"id\":" + key + "}").getBytes(StandardCharsets.UTF_8);
     }
 
+    /** Appends the delete and the insert of a row that moves between two partitions, each in a batch of its own. */
+    void move(EventSubject from, long oldKey, EventSubject to, long key) {
+        Lsn commit = new Lsn(last.commitLsn().value() + 1);
+        for (int ordinal = 0; ordinal < 2; ordinal++) {
+            EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
+            last = new SourcePosition(1, commit, ordinal);
+            boolean leaves = ordinal == 0;
+            batch.add(new ChangeEvent.Builder(last, leaves ? Action.DELETE : Action.INSERT, leaves ? from : to)
+                    .keyHash(leaves ? oldKey : key)
+                    .key(json(leaves ? oldKey : key))
+                    .build());
+            log.append(new Command.Append(1, BatchCodec.encode(batch.build()))).join();
+        }
+    }
+
+    void raiseLevel(int level) {
+        log.submit(List.of(new Command.RaiseFeatureLevel(level))).join();
+    }
+
     void newLeader() {
         blocked = null;
     }
@@ -146,7 +167,7 @@ abstract class OnOrderedGroup {
                         || known.readPosition() != group.readPosition()
                         || planVersion != group.planVersion()) {
                     planVersion = group.planVersion();
-                    known = BlockedEvents.open(view, group);
+                    known = BlockedEvents.open(view, group, maxKeys);
                     blocked = known;
                 }
                 OrderedGrantPlanner planner = planner(view, group, known, List.of());

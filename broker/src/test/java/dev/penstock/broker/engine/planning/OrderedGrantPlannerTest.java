@@ -47,7 +47,7 @@ class OrderedGrantPlannerTest extends OnOrderedGroup {
     private Command planAfter(List<LeaseRef> acks) {
         GroupState group = group();
         try (MachineView view = log.openView()) {
-            return planner(view, group, BlockedEvents.open(view, group), acks)
+            return planner(view, group, BlockedEvents.open(view, group, maxKeys), acks)
                     .next(10, BYTES)
                     .grant(group, 30_000);
         }

@@ -20,6 +20,10 @@ public final class SteppedGroups {
     private final GroupService service;
 
     public SteppedGroups(LocalLog log, BatchCache batches, int maxInFlightPerGroup, LongSupplier nanoTime) {
+        this(log, batches, new GroupLimits(maxInFlightPerGroup, Integer.MAX_VALUE, Integer.MAX_VALUE), nanoTime);
+    }
+
+    public SteppedGroups(LocalLog log, BatchCache batches, GroupLimits limits, LongSupplier nanoTime) {
         this(
                 log,
                 log,
@@ -28,7 +32,7 @@ public final class SteppedGroups {
                 new ReceiptHandles("secret"),
                 Runnable::run,
                 Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
-                maxInFlightPerGroup,
+                limits,
                 nanoTime);
     }
 

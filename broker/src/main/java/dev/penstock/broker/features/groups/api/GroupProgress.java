@@ -47,7 +47,9 @@ record GroupProgress(
         @Safe @Doc("The messages that were released or whose lease has ended.")
         long ready,
 
-        @Safe @Doc("The rows whose messages wait for an earlier one. At 120,000 the group stops reading.")
+        @Safe
+        @Doc(
+                "The rows whose messages wait for an earlier one. A table that waits as a whole, as behind a truncate, counts as one.")
         long parked,
 
         @Safe @Doc("The messages that have failed for the last time and are not yet stored as dead letters.")

@@ -6,7 +6,7 @@ public enum BlockedReason {
     KEY,
     /** An earlier truncate of its table is unsettled, or waits itself. */
     TRUNCATE,
-    /** The blocked event is a truncate or follows a migration of the key, and a message of its table is unsettled. */
+    /** A message of its table is unsettled, and the event is a truncate, follows a migration of the key, or follows too many blocked rows. */
     TABLE,
     /** The blocked event changes the key, and an earlier event of the other key is unsettled. */
     OTHER_KEY,

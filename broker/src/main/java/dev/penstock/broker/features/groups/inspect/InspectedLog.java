@@ -104,6 +104,9 @@ final class InspectedLog {
                 int i = Math.toIntExact(at - batch.baseOffset());
                 if (filter.matches(wanted, batch, i)) {
                     KeyOrder order = orders.at(batch, i, lastSubjects);
+                    if (byKey.containsKey(BlockedKey.tableKey(order.subject()))) {
+                        continue;
+                    }
                     for (long key : order.waitingKeys()) {
                         byKey.putIfAbsent(key, new BlockedKey(key, at, order.subject()));
                     }

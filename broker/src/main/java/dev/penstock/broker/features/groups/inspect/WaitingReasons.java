@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +62,37 @@ final class WaitingReasons {
     }
 
     Reason of(BlockedKey blocked) {
-        return of(blocked, MAX_STEPS);
+        return of(blocked.isWholeTable() ? firstOf(blocked) : blocked, MAX_STEPS);
+    }
+
+    /** Returns the reasons of the keys and the table that may block the event at the offset. */
+    Stream<Reason> ofEvent(long offset) {
+        KeyOrder order = log.order(offset).orElse(null);
+        if (order == null) {
+            return Stream.empty();
+        }
+        BlockedKey table = byKey(BlockedKey.tableKey(order.subject()));
+        if (table != null && table.offset() <= offset) {
+            Reason first = of(table);
+            boolean followsTruncate = first.why() == BlockedReason.TRUNCATE
+                    || log.order(table.offset()).filter(KeyOrder::isBarrier).isPresent();
+            return Stream.of(
+                    table.offset() == offset
+                            ? first
+                            : first.as(followsTruncate ? BlockedReason.TRUNCATE : BlockedReason.TABLE));
+        }
+        return all.stream()
+                .filter(blocked -> blocked.offset() <= offset
+                        && LongStream.of(order.waitingKeys()).anyMatch(key -> key == blocked.key()))
+                .map(this::of);
+    }
+
+    /** A table waits for the same reason as its first event. */
+    private BlockedKey firstOf(BlockedKey table) {
+        long key = orderOf(table.key(), table.offset())
+                .map(order -> order.waitingKeys()[0])
+                .orElse(table.subject());
+        return new BlockedKey(key, table.offset(), table.subject());
     }
 
     private Reason of(BlockedKey blocked, int steps) {
@@ -147,7 +179,7 @@ final class WaitingReasons {
                     return true;
                 }
             }
-            return false;
+            return key == BlockedKey.tableKey(order.subject());
         });
     }
 

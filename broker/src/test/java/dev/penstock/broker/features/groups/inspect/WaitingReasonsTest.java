@@ -158,17 +158,19 @@ class WaitingReasonsTest {
         assertThat(receive(10)).containsExactly(0L);
         events.append(Action.TRUNCATE, 0, 0);
         update(2);
-        evaluate();
 
-        // then
+        // then, before the group has read them and after it
         assertThat(waiting()).containsExactly("subject 1 TABLE 0", "2 2 TRUNCATE 0");
+        assertThat(receive(10)).isEmpty();
+        assertThat(waiting()).containsExactly("subject 1 TABLE 0");
+        assertThat(groups.describe("g").backlog()).isEqualTo(2);
 
         // when the truncate is in flight
         ack(0);
         assertThat(receive(10)).containsExactly(1L);
 
         // then
-        assertThat(waiting()).containsExactly("2 2 TRUNCATE 1");
+        assertThat(waiting()).containsExactly("subject 2 TRUNCATE 1");
     }
 
     @Test
