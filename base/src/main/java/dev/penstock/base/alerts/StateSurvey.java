@@ -261,6 +261,7 @@ public record StateSurvey(
             long filterFailures,
             boolean waits,
             Optional<Stall> stall,
+            Optional<FailingMessage> failing,
             Optional<Sink> sink,
             Unsent unsent,
             Optional<UnusedQueue> unused,
@@ -284,6 +285,7 @@ public record StateSurvey(
                     || filterFails()
                     || waits
                     || stall.isPresent()
+                    || failing.isPresent()
                     || unused.isPresent()
                     || awaitedPast.isPresent()
                     || sink.filter(Sink::hasSomethingToReport).isPresent();

@@ -20,6 +20,7 @@ import dev.penstock.broker.features.archives.answers.BackfillTask;
 import dev.penstock.broker.features.defaults.LeftoverSearch;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.documents.DocumentService;
+import dev.penstock.broker.features.groups.FailingMessages;
 import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupStalls;
@@ -264,6 +265,7 @@ final class NodeServices {
                 backfills::wait,
                 backfills.filterCheck()::publication,
                 new GroupStalls(groups, turn, OwnStatus::nowMillis)::of,
+                new FailingMessages(turn, System::currentTimeMillis, OwnStatus::nowMillis)::of,
                 new UnusedQueues(groups.activities(), ports, turn, OwnStatus::nowMillis)::of,
                 groups.activities()::of,
                 sources::has,

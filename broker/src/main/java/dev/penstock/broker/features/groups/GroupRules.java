@@ -2,6 +2,7 @@ package dev.penstock.broker.features.groups;
 
 import dev.penstock.base.alerts.AlertCode;
 import dev.penstock.base.alerts.ClusterView;
+import dev.penstock.base.alerts.FailingMessage;
 import dev.penstock.base.alerts.Finding;
 import dev.penstock.base.alerts.GroupRule;
 import dev.penstock.base.alerts.Stall;
@@ -14,6 +15,7 @@ import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.expressions.settings.AcceptedRisks;
+import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
@@ -47,7 +49,10 @@ public final class GroupRules {
                 new GroupRule(
                         AlertCode.VALUES_WITHHELD, group -> !group.withheld().isEmpty(), GroupRules::withheld),
                 new GroupRule(AlertCode.FILTER_FAILING, Group::filterFails, GroupRules::filter),
-                new GroupRule(AlertCode.GROUP_STALLED, group -> group.stall().isPresent(), GroupRules::stalled),
+                new GroupRule(
+                        AlertCode.GROUP_STALLED,
+                        group -> group.stall().isPresent() || group.failing().isPresent(),
+                        GroupRules::stalled),
                 new GroupRule(
                         AlertCode.GROUP_FINISHED, group -> group.awaitedPast().isPresent(), GroupRules::finished),
                 new GroupRule(AlertCode.MESSAGES_WAITING, Group::waits, GroupRules::waiting),
@@ -154,8 +159,45 @@ public final class GroupRules {
                         + group.name() + " --where EXPRESSION`, and redrive them.");
     }
 
+    /** The stall of a whole group explains more than one of its messages does, except that a truncate has a way out of its own. */
     private static Finding stalled(Group group) {
-        Stall stall = group.stall().orElseThrow();
+        Optional<Finding> ofAll = group.stall().map(stall -> finishesNothing(group, stall));
+        if (group.failing().isEmpty()) {
+            return ofAll.orElseThrow();
+        }
+        FailingMessage message = group.failing().get();
+        Failure summary = ofAll.map(all -> all.summary().then(" The "))
+                .orElseGet(() -> Failure.of("In the " + Words.called(group) + ", the "))
+                .then(message.event())
+                .then(" has failed " + Words.count(message.failures(), "time"))
+                .then(Words.ending("", cause(message)));
+        String fix = ofAll.filter(_ -> !message.isTruncate()).map(Finding::fix).orElseGet(() -> fix(group, message));
+        return new Finding(AlertCode.GROUP_STALLED, group.subject(), summary, fix);
+    }
+
+    private static Failure cause(FailingMessage message) {
+        if (!message.error().isEmpty()) {
+            return Failure.of(", and has an error").quoting(": " + message.error());
+        }
+        return Failure.of(
+                message.hasExpired()
+                        ? ", because its lease ran out without an acknowledgement"
+                        : ", and its consumer has reported no error");
+    }
+
+    private static String fix(Group group, FailingMessage message) {
+        String discard = "`penstock groups discard " + group.name() + " " + message.offset() + "`.";
+        if (message.isTruncate()) {
+            return "Make the consumer accept the truncate, because an order holds back all later changes of its table."
+                    + " If the consumer keeps no copy of the table and needs no truncate, skip it with " + discard;
+        }
+        return "Correct the consumer, or what it calls; `penstock groups messages " + group.name()
+                + "` shows the messages and their errors."
+                + (group.sink().isPresent() ? " Then run `penstock webhooks retry-now " + group.name() + "`." : "")
+                + " If this message can never succeed, give it up with " + discard;
+    }
+
+    private static Finding finishesNothing(Group group, Stall stall) {
         String messages = Words.count(stall.count(), "message");
         String cause = switch (stall.cause()) {
             case HANDLERS_FAIL -> "its handlers have failed " + Words.count(stall.count(), "time");

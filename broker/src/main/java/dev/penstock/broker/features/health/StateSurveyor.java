@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.health;
 
 import dev.penstock.base.alerts.DueWork;
+import dev.penstock.base.alerts.FailingMessage;
 import dev.penstock.base.alerts.Stall;
 import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.UnsentValue;
@@ -73,6 +74,7 @@ public final class StateSurveyor {
      * @param missing tables and columns that a group needs and the source of this name does not publish
      * @param lacksFullIdentity by source and table
      * @param stalls by group id
+     * @param failing by group id
      * @param unusedQueues by group id
      * @param activity by the name of a group
      * @param isSource whether a source of this name is configured or added
@@ -86,6 +88,7 @@ public final class StateSurveyor {
             BiFunction<String, BackfillState, Optional<BackfillWait>> backfillWaits,
             Function<String, PublicationFacts> publications,
             BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls,
+            BiFunction<MachineView, List<GroupState>, Map<Integer, FailingMessage>> failing,
             BiFunction<MachineView, List<GroupState>, Map<Integer, UnusedQueue>> unusedQueues,
             Function<String, GroupActivity> activity,
             Predicate<String> isSource,
@@ -198,6 +201,7 @@ public final class StateSurveyor {
                 StoredSink.all(view).stream().collect(Collectors.toMap(StoredSink::name, sink -> sink(view, sink)));
         Set<Integer> waiting = LateGroups.of(view, all, wallClock.millis() - StateSurvey.WAITING_MILLIS);
         Map<Integer, Stall> stalls = leader.stalls.apply(view, all);
+        Map<Integer, FailingMessage> failing = leader.failing.apply(view, all);
         Map<Integer, UnusedQueue> unused = leader.unusedQueues.apply(view, all);
         Map<Integer, Long> failures = recentFilterFailures(all, now);
         return all.stream()
@@ -220,6 +224,7 @@ public final class StateSurveyor {
                             failed,
                             waiting.contains(group.id()),
                             Optional.ofNullable(stalls.get(group.id())),
+                            Optional.ofNullable(failing.get(group.id())),
                             Optional.ofNullable(sinks.get(group.name())),
                             new StateSurvey.Unsent(
                                     needs.hazards(),

@@ -31,6 +31,7 @@ final class WorkRules {
             AlertCode.SOURCE_STALLED,
             AlertCode.SOURCE_UNOBSERVED,
             AlertCode.BACKFILL_FAILING,
+            AlertCode.GROUP_STALLED,
             AlertCode.WEBHOOK_FAILING,
             AlertCode.SINK_FAILING);
 

@@ -52,6 +52,7 @@ class GroupStallsTest extends OnOneGroup {
                 false,
                 stall,
                 Optional.empty(),
+                Optional.empty(),
                 Unsent.NONE,
                 Optional.empty(),
                 OptionalLong.empty());

@@ -66,6 +66,7 @@ class StateSurveyorTest {
                 (source, backfill) -> Optional.empty(),
                 source -> PublicationFacts.UNKNOWN,
                 (view, groups) -> Map.of(),
+                (view, groups) -> Map.of(),
                 new UnusedQueues(served.groups.activities(), served.log, new LargeEventTurn(), () -> 0)::of,
                 served.groups.activities()::of,
                 source -> true,
