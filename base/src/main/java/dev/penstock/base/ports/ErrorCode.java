@@ -36,6 +36,7 @@ public enum ErrorCode {
     FILL_REFUSED(409, "A stream cannot be filled with this range of the archive"),
     REPLAY_REFUSED(409, "Another replay of the group prevents this"),
     ROWS_CHANGED(409, "Rows of the range have changed since"),
+    REDRIVE_REFUSED(409, "A truncate among the dead letters would erase later rows"),
     KEY_EXISTS(409, "A key has this id"),
     KEY_REVOKED(409, "The key is revoked"),
     /** Rotated or revoked meanwhile. Nothing was applied. */

@@ -124,6 +124,7 @@ final class Consumer {
                 create();
             }
             case OVERLOADED,
+                    REDRIVE_REFUSED,
                     NOT_READY,
                     UNKNOWN_STREAM,
                     OFFSET_OUT_OF_RANGE,
@@ -205,8 +206,13 @@ final class Consumer {
     /** Somebody looks after the dead letters. */
     private void redrive() {
         clients.mortal().ifPresent(group -> {
-            DeadLetterService.Selection some = new DeadLetterService.Selection(
-                    group.name(), EventFilter.ALL, List.of(), world.below(4), 1 + world.below(6));
+            long from = world.below(4);
+            // A late truncate has the whole request refused, so most requests leave truncates out.
+            EventFilter filter = from == 0
+                    ? EventFilter.ALL
+                    : new EventFilter(List.of(), List.of("insert", "update", "delete", "read"), "");
+            DeadLetterService.Selection some =
+                    new DeadLetterService.Selection(group.name(), filter, List.of(), from, 1 + world.below(6));
             call(groups -> groups.deadLetters().redrive(some), (process, changed) -> {}, 5_000);
         });
     }

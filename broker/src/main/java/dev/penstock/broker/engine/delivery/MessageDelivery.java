@@ -65,7 +65,12 @@ public final class MessageDelivery implements AutoCloseable {
                 new GroupCommandExecutor(log, leader, state), receiptHandles, state, new Readers(readers), activities);
         this.acknowledgements = acknowledgementsBy.apply(submitter);
         this.responder = new GrantResponder(
-                submitter, new MessageReader(state, batches), receiptHandles, readers, memory, filterFailures);
+                submitter,
+                new MessageReader(state, batches, new BlockingTruncate(activities)),
+                receiptHandles,
+                readers,
+                memory,
+                filterFailures);
         DeliveryEngine engine =
                 new DeliveryEngine(leader, state, batches, maxInFlightPerGroup, maxBlockedKeys, nanoTime.getAsLong());
         this.receives = new ReceiveService(engine, submitter, leader, state, responder, activities, nanoTime);

@@ -1,7 +1,6 @@
 package dev.penstock.broker.engine.delivery;
 
 import dev.penstock.base.alerts.UnsentValue;
-import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.LaterChanges;
@@ -20,6 +19,7 @@ import dev.penstock.broker.engine.planning.UnmatchedRows;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.transforms.TransformFailed;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -44,11 +44,13 @@ final class MessageReader {
 
     private final AppliedState state;
     private final BatchCache batches;
+    private final BlockingTruncate truncates;
     private final StoredTransforms transforms = new StoredTransforms();
     private final RecentEvents recent = new RecentEvents();
     private final SearchHints hints = new SearchHints();
 
-    MessageReader(AppliedState state, BatchCache batches) {
+    MessageReader(AppliedState state, BatchCache batches, BlockingTruncate truncates) {
+        this.truncates = truncates;
         this.state = state;
         this.batches = batches;
     }
@@ -144,7 +146,7 @@ final class MessageReader {
                                                 .deadLetter()
                                                 .filter(DeadLetter::replayed)
                                                 .isPresent());
-                read = unlessGivenUp(view, group, read, deliveries - 1);
+                read = unlessGivenUp(view, group, read, offset, deliveries);
                 if (read instanceof Waiting || (!waitingKeys.isEmpty() && read instanceof Evaluated)) {
                     read = inOrder(read, orders.apply(event.orElseThrow()), waitingKeys);
                 }
@@ -170,14 +172,14 @@ final class MessageReader {
         return read instanceof Waiting ? read : new HeldBack();
     }
 
-    /** A webhook decides this itself, because it can tell a failing handler from an outage. */
-    private static Read unlessGivenUp(MachineView view, GroupState group, Read read, int failures) {
-        return read instanceof Evaluated message
-                        && BlockingTruncate.becomesDeadLetter(
-                                group, message.event().action(), message.isReplay(), failures)
-                        && ConsumerKind.of(view, group) == ConsumerKind.GROUP
-                ? new Failed(DeadLetter.REJECTED, BlockingTruncate.ERROR, Optional.empty())
-                : read;
+    private Read unlessGivenUp(MachineView view, GroupState group, Read read, long offset, int delivery) {
+        if (!(read instanceof Evaluated message) || message.event().action() != Action.TRUNCATE) {
+            return read;
+        }
+        return truncates
+                .giveUp(view, group, offset, delivery, message.isReplay())
+                .<Read>map(error -> new Failed(DeadLetter.REJECTED, error, Optional.empty()))
+                .orElse(read);
     }
 
     private static StreamState streamOf(MachineView view, GroupState group) {

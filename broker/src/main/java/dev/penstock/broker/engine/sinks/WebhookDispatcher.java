@@ -1,6 +1,5 @@
 package dev.penstock.broker.engine.sinks;
 
-import dev.penstock.broker.engine.delivery.BlockingTruncate;
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.expressions.settings.DeliveryLimits;
@@ -43,7 +42,6 @@ final class WebhookDispatcher {
     private long shownPauseMillis = Long.MIN_VALUE;
     private BatchLimit limit = BatchLimit.full(1);
     private DeliveryLimits limits = new DeliveryLimits(false, 0, 0);
-    private Optional<GroupState> lastSeen = Optional.empty();
     private int inFlight;
     private int retriesInFlight;
     private int probesInFlight;
@@ -147,13 +145,11 @@ final class WebhookDispatcher {
             Outcome outcome = i < outcomes.size() ? outcomes.get(i) : Outcome.unavailable("");
             if (suspects.spares(message, outcome, batch.messages.size())) {
                 uncounted.add(message);
-            } else if (current && (outcome.fault() == Fault.INVALID_EVENT || givesUpTruncate(message, outcome))) {
+            } else if (current && outcome.fault() == Fault.INVALID_EVENT) {
                 // After a change of the settings it only counts as a delivery, because the change may have been the
                 // repair.
-                String error = outcome.fault() == Fault.INVALID_EVENT
-                        ? outcome.reason()
-                        : BlockingTruncate.ERROR + ": " + outcome.reason();
-                invalid.computeIfAbsent(error, reason -> new ArrayList<>()).add(message.receipt());
+                invalid.computeIfAbsent(outcome.reason(), reason -> new ArrayList<>())
+                        .add(message.receipt());
             } else if (outcome.counts()) {
                 // The failed messages of an ordered batch come again together, so the first one decides when.
                 deliveries = ordered && deliveries > 0 ? deliveries : message.deliveryCount();
@@ -173,16 +169,6 @@ final class WebhookDispatcher {
         failed.forEach((retry, receipts) -> effects.add(new Effect.Nack(receipts, retry.delayMillis, retry.error)));
         invalid.forEach((reason, receipts) -> effects.add(new Effect.Reject(receipts, reason)));
         effects.add(new Effect.Release(batch.end(uncounted)));
-    }
-
-    /** Only a response that a handler gives to an event that it does not expect ends a truncate, so that one outlasts an outage. */
-    private boolean givesUpTruncate(DeliveredMessage message, Outcome outcome) {
-        int status = outcome.response().map(Outcome.Response::status).orElse(0);
-        return outcome.counts()
-                && (outcome.fault() == Fault.EVENT || status == 400 || status == 500)
-                && lastSeen.filter(group -> BlockingTruncate.becomesDeadLetter(
-                                group, message.event().action(), message.isReplay(), message.deliveryCount()))
-                        .isPresent();
     }
 
     /** A backoff of the group replaces the webhook's own schedule. It is applied when the failure is stored. */
@@ -218,7 +204,6 @@ final class WebhookDispatcher {
 
     /** Returns all that is to be done now. It must also be called every second, to release stale messages in time. */
     List<Effect> step(Now now, Optional<GroupState> group) {
-        lastSeen = group;
         group.ifPresent(suspects::follow);
         group.ifPresent(found -> limits = DeliveryLimits.of(found.config()));
         if (open) {

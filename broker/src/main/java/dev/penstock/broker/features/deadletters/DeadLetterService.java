@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Lists, redrives and drops the dead letters of a group, on a ready leader only. Each call does a bounded piece of work
@@ -204,17 +205,35 @@ public final class DeadLetterService {
 
     /**
      * Starts a task that moves dead letters: those that the group keeps, and those it has from other groups that are
-     * not in flight. A leader task does the work. Empty if another task of the group runs.
+     * not in flight. A leader task does the work. Empty if another task of the group runs. It is refused if one of the first dead letters is
+     * a {@linkplain LateTruncates late truncate}, and leaves a later such one where it is.
      *
      * @param destination another group of the same stream; empty = each to the group whose deliveries it
      *     exhausted
      * @param perSecond at most so many; 0 = unlimited
      */
     public CompletableFuture<Optional<MoveTask>> startMove(String group, Optional<String> destination, int perSecond) {
-        return commands.onGroup(
-                group,
-                found -> new DeadLetterCommand.StartMove(found.id(), destination.orElse(""), perSecond),
-                (found, index, reply) -> taskOf(reply));
+        return readers.read(() -> checkedMove(group, destination.orElse(""), perSecond))
+                .thenCompose(start -> commands.execute(start, (index, reply) -> taskOf(reply)));
+    }
+
+    private Command checkedMove(String name, String destination, int perSecond) {
+        long until = nanoTime.getAsLong() + MAX_NANOS;
+        try (MachineView view = openView()) {
+            GroupState group = GroupCommandExecutor.named(view, name);
+            LateTruncates late = new LateTruncates(view, group);
+            Optional<Refused> refusal = Stream.concat(
+                            view.deadLetters().kept(group, 0, MAX_LOOKED).stream(),
+                            view.deadLetters().redriven(group, 0, MAX_LOOKED).stream()
+                                    .filter(letter -> letter.origin() != group.id()))
+                    .takeWhile(_ -> !isOver(until))
+                    .flatMap(letter -> late.refusalOfMove(letter, destination).stream())
+                    .findFirst();
+            if (refusal.isPresent()) {
+                throw refusal.get();
+            }
+            return new DeadLetterCommand.StartMove(group.id(), destination, perSecond);
+        }
     }
 
     /** Empty if it does not run. */
@@ -236,17 +255,27 @@ public final class DeadLetterService {
         }
     }
 
-    /** Makes dead letters available again, as if never delivered. */
+    /**
+     * Makes dead letters available again, as if never delivered. A call that meets a {@linkplain LateTruncates late truncate} is refused and changes
+     * nothing. If it has changed something before, it ends early instead, so that the next call is refused.
+     */
     public CompletableFuture<Changed> redrive(Selection selection) {
-        return change(selection, (group, deadLetters) -> new DeadLetterCommand.Redrive(group, group, deadLetters));
+        return change(selection, Change.REDRIVE);
     }
 
     public CompletableFuture<Changed> drop(Selection selection) {
-        return change(selection, DeadLetterCommand.DropDeadLetters::new);
+        return change(selection, Change.DROP);
     }
 
-    private interface Change {
-        Command of(int groupId, long[] deadLetters);
+    private enum Change {
+        REDRIVE,
+        DROP;
+
+        Command of(int groupId, long[] deadLetters) {
+            return this == REDRIVE
+                    ? new DeadLetterCommand.Redrive(groupId, groupId, deadLetters)
+                    : new DeadLetterCommand.DropDeadLetters(groupId, deadLetters);
+        }
     }
 
     private CompletableFuture<Changed> change(Selection selection, Change change) {
@@ -264,7 +293,7 @@ public final class DeadLetterService {
     /** Submits command by command, until nothing or enough is done. */
     private CompletableFuture<Changed> goOn(
             Selection selection, GroupFilter filter, Change change, Changed done, long untilNanos) {
-        return readers.read(() -> pick(selection, filter, done)).thenCompose(picked -> {
+        return readers.read(() -> pick(selection, filter, change, done)).thenCompose(picked -> {
             if (picked.deadLetters.length == 0) {
                 return CompletableFuture.completedFuture(
                         new Changed(picked.logIndex, done.changed(), done.looked() + picked.looked, picked.next));
@@ -283,15 +312,21 @@ public final class DeadLetterService {
     /** @param next where to continue; empty if all were read */
     private record Picked(long logIndex, int groupId, long[] deadLetters, int looked, OptionalLong next) {}
 
-    private Picked pick(Selection selection, GroupFilter filter, Changed done) {
+    private Picked pick(Selection selection, GroupFilter filter, Change change, Changed done) {
         long until = nanoTime.getAsLong() + MAX_NANOS;
         int max = Math.min(MAX_PER_COMMAND, selection.max() - done.changed());
         try (MachineView view = openView()) {
             GroupState group = GroupCommandExecutor.named(view, selection.group());
-            Picking picking = new Picking(view, group, filter, selection.diedUntil(), max, until);
+            Picking picking = new Picking(view, group, filter, change, selection.diedUntil(), max, until);
             OptionalLong next = selection.numbers().isEmpty()
                     ? picking.from(done.next().orElse(selection.from()))
                     : picking.of(selection.numbers(), done.next().orElse(selection.from()));
+            if (picking.refusal.isPresent()) {
+                if (done.changed() == 0) {
+                    throw picking.refusal.get();
+                }
+                return new Picked(view.appliedIndex(), group.id(), new long[0], 0, done.next());
+            }
             long[] deadLetters =
                     picking.deadLetters.stream().mapToLong(Long::longValue).toArray();
             return new Picked(view.appliedIndex(), group.id(), deadLetters, picking.looked, next);
@@ -303,13 +338,23 @@ public final class DeadLetterService {
         private final MachineView view;
         private final GroupState group;
         private final GroupFilter filter;
+        private final Change change;
         private final Instant diedUntil;
         private final int max;
         private final long untilNanos;
         private final List<Long> deadLetters = new ArrayList<>();
         private int looked;
+        private Optional<Refused> refusal = Optional.empty();
 
-        Picking(MachineView view, GroupState group, GroupFilter filter, Instant diedUntil, int max, long untilNanos) {
+        Picking(
+                MachineView view,
+                GroupState group,
+                GroupFilter filter,
+                Change change,
+                Instant diedUntil,
+                int max,
+                long untilNanos) {
+            this.change = change;
             this.view = view;
             this.group = group;
             this.filter = filter;
@@ -350,7 +395,10 @@ public final class DeadLetterService {
         }
 
         private boolean isEnough() {
-            return deadLetters.size() >= max || looked >= MAX_LOOKED || (looked > 0 && isOver(untilNanos));
+            return refusal.isPresent()
+                    || deadLetters.size() >= max
+                    || looked >= MAX_LOOKED
+                    || (looked > 0 && isOver(untilNanos));
         }
 
         private void look(DeadLetter deadLetter) {
@@ -361,6 +409,9 @@ public final class DeadLetterService {
             // ReplayedLetterTask deletes a settled one in a moment.
             if (matches(event(view, deadLetter)) && !Replays.haveSettled(view, group, deadLetter)) {
                 deadLetters.add(deadLetter.number());
+                if (change == Change.REDRIVE) {
+                    refusal = new LateTruncates(view, group).refusal(deadLetter, group);
+                }
             }
         }
 

@@ -57,7 +57,7 @@ public final class MoveTaskRunner implements RepeatedProposal.Task {
         return replies.get(0) instanceof Reply.MoveChanged;
     }
 
-    /** The group's own dead letters, and those it has from other groups. */
+    /** The group's own dead letters, and those it has from other groups. A late truncate stays where it is. */
     private static Command step(MachineView view, GroupState group, MoveTask task) {
         int max = task.perSecond() == 0 ? MAX_STEP : Math.min(MAX_STEP, task.perSecond());
         TreeSet<Long> deadLetters = new TreeSet<>();
@@ -77,6 +77,11 @@ public final class MoveTaskRunner implements RepeatedProposal.Task {
             next = deadLetters.stream().skip(max).findFirst().orElseThrow();
             deadLetters.tailSet(next).clear();
         }
+        LateTruncates late = new LateTruncates(view, group);
+        deadLetters.removeIf(number -> view.deadLetters()
+                .find(group, number)
+                .flatMap(letter -> late.refusalOfMove(letter, task.destination()))
+                .isPresent());
         return new DeadLetterCommand.MoveDeadLetters(
                 group.id(),
                 task.id(),

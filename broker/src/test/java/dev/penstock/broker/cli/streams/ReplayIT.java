@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,30 @@ class ReplayIT {
                                 .matches(refused ->
                                         refused.exitCode() != 0 && refused.err().contains("OFFSET_TRIMMED"))));
         run("groups create quiet --at", " " + end);
+    }
+
+    @Test
+    void shouldRepairACopyWithTheCommandsOfARefusedRedrive() throws Exception {
+        run("groups create copy --table public.notes --max-deliveries 1");
+        cluster.postgres().execute("truncate notes");
+        run("receive copy --wait 30s --visibility-timeout 1s");
+        insert(1);
+        assertThat(ids(run("receive copy --wait 30s --ack"))).containsExactly(0);
+
+        CliRun refused = attempt("dead-letters redrive copy");
+
+        assertThat(refused.exitCode()).isNotZero();
+        List<String> advice = Pattern.compile("`penstock ([^`]*)`")
+                .matcher(refused.err())
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        assertThat(advice).as(refused.err()).hasSize(2);
+        run(advice.getFirst(), "--no-wait");
+        assertThat(run("receive copy --wait 30s --ack").out()).contains("truncate");
+        assertThat(ids(run("receive copy --wait 30s --ack"))).containsExactly(0);
+        run(advice.getLast());
+        assertThat(cluster.client().deadLetters("copy").total().total()).isZero();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.deadletters.api;
 
 import static dev.penstock.base.ports.ErrorCode.GROUP_CHANGED;
 import static dev.penstock.base.ports.ErrorCode.NOT_FOUND;
+import static dev.penstock.base.ports.ErrorCode.REDRIVE_REFUSED;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_GROUP;
 import static dev.penstock.broker.features.deadletters.DeadLetterService.MAX_CHANGED;
 
@@ -200,11 +201,12 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
                         .named("redriveDeadLetters", """
                                 Deliver dead letters again, a limited number in each request. An event on which \
                                 `filter` fails stays a dead letter. A repeated request skips the messages that were \
-                                redriven already.""")
+                                redriven already. A request with a truncate that could erase later rows is refused, and \
+                                redrives nothing.""")
                         .parameters(GroupPath.class)
                         .body(RedriveDeadLettersRequest.class)
                         .returns(200, Redriven.class, "How many were redriven, and where to continue.")
-                        .fails(UNKNOWN_GROUP, GROUP_CHANGED)
+                        .fails(UNKNOWN_GROUP, GROUP_CHANGED, REDRIVE_REFUSED)
                         .handle(call -> redrive(call.parameters().group(), call.body()))
                         .onLeader(Repeat.NEVER));
     }

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.api;
 import static dev.penstock.base.ports.ErrorCode.GROUP_CHANGED;
 import static dev.penstock.base.ports.ErrorCode.MASTER_KEY;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
+import static dev.penstock.base.ports.ErrorCode.REDRIVE_REFUSED;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_GROUP;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
@@ -166,7 +167,7 @@ public record SinkApi(
                                 "Redrive the dead letters since a time, a limited number in each request.")
                         .body(RecoverRequest.class)
                         .returns(200, Redriven.class, "How many were redriven, and where to continue.")
-                        .fails(GROUP_CHANGED)
+                        .fails(GROUP_CHANGED, REDRIVE_REFUSED)
                         .handle(call -> recover(at.sink(call).name(), call.body()))
                         .onLeader(Repeat.NEVER));
     }

@@ -139,27 +139,35 @@ class WebhookDeliveryTest {
 
     /** Promise 10: Healthy messages go on. */
     @ParameterizedTest
-    @CsvSource({"500, true", "422, true", "503, false", "401, false", "0, false"})
-    void shouldGiveUpATruncateOnWhichTheHandlerFailsButNotInAnOutage(int status, boolean goesOn) {
+    @CsvSource({
+        "500, 200, true", "404, 200, true", "502, 200, true", "0, 200, true", "422, 200, true",
+        "500, 500, false", "400, 400, false", "503, 503, false", "401, 401, false", "0, 0, false"
+    })
+    void shouldGiveUpATruncateOnWhichTheHandlerFailsButNotInAnOutage(int status, int ofOthers, boolean goesOn) {
         create(new GroupConfig.Builder().ordering(GroupConfig.Ordering.KEY).build(), 1, 4);
         RowChanges changes = new RowChanges(webhooks.log);
         RowChanges.Table orders = changes.table("orders", Relation.Identity.DEFAULT);
+        RowChanges.Table users = changes.table("users", Relation.Identity.DEFAULT);
         orders.truncate();
-        orders.insert(1, "new", "");
-        changes.commit();
-        webhooks.run();
+        orders.insert(1, "reloaded", "");
+        boolean hasGoneOn = false;
 
-        for (int second = 0;
-                second < 120 && sent.stream().allMatch(one -> one.body().contains("truncate"));
-                second++) {
-            if (!sent.isEmpty()) {
-                respond(sent.remove(), status, "");
+        for (int second = 0; second < 300 && !hasGoneOn; second++) {
+            users.insert(second, "new", "");
+            changes.commit();
+            webhooks.run();
+            while (!sent.isEmpty()) {
+                Sent one = sent.remove();
+                hasGoneOn |= one.body().contains("reloaded");
+                respond(one, one.body().contains("truncate") ? status : ofOthers, "");
             }
-            LeaderSteps.makeDeadLetters(webhooks.log);
+            if (group().exhausted() > 0) {
+                LeaderSteps.makeDeadLetters(webhooks.log);
+            }
             pass(1_000);
         }
 
-        assertThat(sent.stream().anyMatch(one -> one.body().contains("insert"))).isEqualTo(goesOn);
+        assertThat(hasGoneOn).isEqualTo(goesOn);
         assertThat(group().deadLetters()).isEqualTo(goesOn ? 1 : 0);
     }
 

@@ -25,9 +25,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of a group with the defaults, over the wire. */
@@ -35,6 +38,7 @@ class OrderApiTest extends OnTestNode {
 
     private RowChanges changes;
     private RowChanges.Table orders;
+    private int nextUser = 100;
 
     @BeforeEach
     void haveATable() {
@@ -267,15 +271,150 @@ class OrderApiTest extends OnTestNode {
         call("POST", "", "{'name':'g'}");
         truncateBetweenInserts();
 
-        assertThat(String.join(" ", consumeFailingOn("truncate", 6)))
-                .isEqualTo("insert1 insert3" + " truncate".repeat(5));
-        // This node makes dead letters only between receives, and an empty receive would wait for that.
-        changes.table("users", Relation.Identity.DEFAULT).insert(4, "new", "");
-        changes.commit();
-        assertThat(consumeFailingOn("truncate", 3)).containsExactly("insert4", "insert2");
+        assertThat(consumeFailingOn("truncate", 1)).containsExactly("insert1", "insert3");
 
+        assertThat(failOnTheTruncateBesideOtherRows(5))
+                .filteredOn("truncate"::equals)
+                .hasSize(5);
+        assertThat(failOnTheTruncateBesideOtherRows(3)).contains("insert2").doesNotContain("truncate");
         assertThat(call("GET", "/g/dead-letters", "").findValuesAsText("last_error"))
                 .containsExactly(BlockingTruncate.ERROR);
+    }
+
+    /** Each receive also has a new row of another table, which succeeds. */
+    private List<String> failOnTheTruncateBesideOtherRows(int receives) throws IOException {
+        List<String> got = new ArrayList<>();
+        for (int i = 0; i < receives; i++) {
+            insertAUser();
+            got.addAll(consumeFailingOn("truncate", 1));
+        }
+        return got;
+    }
+
+    private void insertAUser() {
+        changes.table("users", Relation.Identity.DEFAULT).insert(nextUser++, "new", "");
+        changes.commit();
+    }
+
+    @Test
+    void shouldKeepATruncateBesideWhichNothingElseSucceeds() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        truncateBetweenInserts();
+
+        assertThat(consumeFailingOn("truncate", 20)).doesNotContain("insert2");
+        assertThat(consumeFailingOn("", 2)).containsExactly("truncate", "insert2");
+    }
+
+    /** After the outage other messages succeed before the truncate has its next try. */
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6, 12})
+    void shouldKeepATruncateThroughAnOutage(int failures) throws IOException {
+        call("POST", "", "{'name':'g'}");
+        truncateBetweenInserts();
+        consumeFailingOn("truncate", failures);
+        insertAUser();
+        consumeFailingOn("truncate", 1);
+
+        assertThat(consumeFailingOn("", 2)).containsExactly("truncate", "insert2");
+    }
+
+    @Test
+    void shouldKeepATruncateWhileMostOtherMessagesFailToo() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        truncateBetweenInserts();
+        consumeFailingOn("", 1);
+        for (int round = 0; round < 12; round++) {
+            for (int i = 0; i < (round == 0 ? 4 : 1); i++) {
+                insertAUser();
+            }
+            List<JsonNode> messages = receive("g");
+            assertThat(messages).map(OrderApiTest::said).contains("truncate");
+            for (JsonNode message : messages) {
+                if (said(message).equals("insert" + (nextUser - 1))) {
+                    delete("g", message);
+                } else {
+                    fail("g", message);
+                }
+            }
+        }
+    }
+
+    /** The truncate has the offset 0 and is the dead letter 0, and the row of another table has died after it. */
+    private void loseATruncate(String settings) throws IOException {
+        call("POST", "", "{'name':'g','max_deliveries':1" + settings + "}");
+        orders.truncate();
+        changes.commit();
+        consumeFailingOn("truncate", 1);
+        LeaderSteps.makeDeadLetters(node.stored);
+        insertAUser();
+        consumeFailingOn("insert100", 1);
+        LeaderSteps.makeDeadLetters(node.stored);
+    }
+
+    private void insertAnOrder(String failing) throws IOException {
+        orders.insert(2, "new", "");
+        changes.commit();
+        assertThat(consumeFailingOn(failing, 1)).containsExactly("insert2");
+        LeaderSteps.makeDeadLetters(node.stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key, `penstock replay g --at ", "none, `penstock backfill start public.orders --source main --group g`"
+    })
+    void shouldRefuseToRedriveATruncateAfterLaterRows(String ordering, String advice) throws IOException {
+        loseATruncate(",'ordering':'" + ordering + "'");
+        insertAnOrder("");
+
+        for (String request : List.of("{}", "{\"dead_letters\":[\"0\"]}")) {
+            RawClient.RawResponse refused = client.call("POST", "/v1/groups/g/redrive", TestNode.ADMIN, request);
+            assertThat(refused.status()).isEqualTo(409);
+            assertThat(refused.text()).contains("REDRIVE_REFUSED", advice, "`penstock dead-letters purge g 0`");
+        }
+        assertThat(call("GET", "/g/dead-letters", "").get("dead_letters")).hasSize(2);
+
+        call("DELETE", "/g/dead-letters/0", "");
+        assertThat(call("POST", "/g/redrive", "{}").get("redriven").asInt()).isOne();
+    }
+
+    @Test
+    void shouldRedriveATruncateBeforeTheRowsThatAreDeadOrUnread() throws IOException {
+        loseATruncate("");
+        insertAnOrder("insert2");
+        insertAUser();
+        consumeFailingOn("", 1);
+        orders.insert(3, "new", "");
+        changes.commit();
+
+        call("POST", "/g/redrive", "{}");
+
+        assertThat(consumeFailingOn("", 4))
+                .filteredOn(one -> !one.equals("insert100"))
+                .startsWith("truncate")
+                .contains("insert2", "insert3");
+    }
+
+    @Test
+    void shouldNotMoveATruncateBackAfterLaterRows() throws IOException {
+        sqs("CreateQueue", "{'QueueName':'failed'}");
+        loseATruncate(",'dead_letter_group':'failed'");
+        sqs("StartMessageMoveTask", "{'SourceArn':'a:failed'}");
+        insertAnOrder("");
+
+        LeaderSteps.moveDeadLetters(node.stored);
+
+        assertThat(consumeFailingOn("", 1)).containsExactly("insert100");
+        RawClient.RawResponse refused =
+                client.sqs("StartMessageMoveTask", TestNode.ADMIN, "{\"SourceArn\":\"a:failed\"}");
+        assertThat(refused.status()).isEqualTo(400);
+        Matcher discard =
+                Pattern.compile("`penstock groups discard failed (\\d+)`").matcher(refused.text());
+        assertThat(discard.find()).as(refused.text()).isTrue();
+        node.groups
+                .service
+                .discards()
+                .discard("failed", Long.parseLong(discard.group(1)))
+                .join();
+        sqs("StartMessageMoveTask", "{'SourceArn':'a:failed'}");
     }
 
     @ParameterizedTest
@@ -284,7 +423,7 @@ class OrderApiTest extends OnTestNode {
         call("POST", "", "{'name':'g'," + setting + "}");
         truncateBetweenInserts();
 
-        assertThat(consumeFailingOn("truncate", 12)).contains("insert3").doesNotContain("insert2");
+        assertThat(failOnTheTruncateBesideOtherRows(12)).contains("insert3").doesNotContain("insert2");
         assertThat(consumeFailingOn("", 2)).containsExactly("truncate", "insert2");
     }
 
@@ -300,7 +439,7 @@ class OrderApiTest extends OnTestNode {
         log.submit(List.of(new Command.RaiseFeatureLevel(level))).join();
         truncateBetweenInserts();
 
-        assertThat(consumeFailingOn("truncate", 12)).contains("insert3").doesNotContain("insert2");
+        assertThat(failOnTheTruncateBesideOtherRows(12)).contains("insert3").doesNotContain("insert2");
         assertThat(consumeFailingOn("", 2)).containsExactly("truncate", "insert2");
     }
 
@@ -310,7 +449,9 @@ class OrderApiTest extends OnTestNode {
         orders.truncate();
         changes.commit();
 
-        assertThat(consumeFailingOn("truncate", 12)).hasSize(12);
+        assertThat(failOnTheTruncateBesideOtherRows(12))
+                .filteredOn("truncate"::equals)
+                .hasSize(12);
     }
 
     /** Promise 10: Healthy messages go on. */
