@@ -6,10 +6,10 @@ import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.events.KeyedEvents;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.BlockedEvents;
-import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.Transaction;
@@ -249,7 +249,7 @@ class KeyOrderSimulation {
             var unused = groups.service().extend("g", pick(random, receipts), 5_000, ExtensionRule.GROUP);
         }
         if (mortal) {
-            handleDeadLetters(groups, random.nextInt(6) == 0, random.nextInt(25) == 0);
+            handleDeadLetters(random.nextInt(6) == 0, random.nextInt(25) == 0);
         }
         groups.round();
         check();
@@ -275,16 +275,15 @@ class KeyOrderSimulation {
     }
 
     /** Does the work of the leader task, and of operators. */
-    private void handleDeadLetters(SteppedGroups groups, boolean buries, boolean putsBack) {
+    private void handleDeadLetters(boolean buries, boolean putsBack) {
         if (buries) {
             ExhaustedMessages.moveToDeadLetters(log, "g");
         }
         noteDeadLetters();
         if (putsBack) {
-            DeadLetterService.Selection all =
-                    new DeadLetterService.Selection("g", EventFilter.ALL, List.of(), 0, 1_000);
-            assertThat(groups.service().deadLetters().redrive(all).join().changed())
-                    .isEqualTo(dead.size());
+            // The service would refuse a late truncate, whose order the machine must keep all the same.
+            long[] numbers = dead.keySet().stream().mapToLong(Long::longValue).toArray();
+            log.submit(List.of(new DeadLetterCommand.Redrive(1, 1, numbers))).join();
             dead.values().forEach(checker::putBack);
             putBack += dead.size();
             dead.clear();
@@ -351,7 +350,7 @@ class KeyOrderSimulation {
         groups.round();
         if (mortal) {
             // An empty response waits until the exhausted messages are dead letters.
-            handleDeadLetters(groups, true, false);
+            handleDeadLetters(true, false);
         }
         await(response, groups);
         for (int i = 0; i < offsets.size(); i++) {
@@ -447,7 +446,7 @@ class KeyOrderSimulation {
         if (mortal) {
             takeWhatIsOnItsWay(groups);
             log.advance(100_000);
-            handleDeadLetters(groups, true, true);
+            handleDeadLetters(true, true);
         }
         int rounds = 0;
         while (rounds < 100_000) {
