@@ -11,6 +11,7 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.StreamInfo;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -125,7 +126,7 @@ public final class TraceCommand extends ClientCommand implements Runnable {
                 .forEach(group -> groups.row(
                         group.group(),
                         group.state().equals("parked") ? "blocked" : group.state(),
-                        group.deliveryCount(),
+                        deliveries(group),
                         group.endsIn(),
                         group.why(),
                         group.lastDeliveredAt(),
@@ -136,5 +137,13 @@ public final class TraceCommand extends ClientCommand implements Runnable {
                         group.filterError(),
                         group.doubt()));
         groups.print(session.out());
+    }
+
+    /** Only messages and dead letters have a count. The group keeps nothing of an event that it has settled or passed. */
+    private static String deliveries(EventTrace.InGroup group) {
+        if (group.json().has("delivery_count")) {
+            return Integer.toString(group.deliveryCount());
+        }
+        return Set.of("parked", "ahead").contains(group.state()) ? "0" : "";
     }
 }

@@ -32,6 +32,14 @@ class TraceCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldShowNoCountOfDeliveriesForASettledEvent() {
+        streams("main");
+        api.responses("GET /v1/streams/main/events/" + ID + "/trace", TRACE.replace("parked", "settled"));
+
+        assertThat(run("trace", ID).out()).containsPattern("workers +settled +- ");
+    }
+
+    @Test
     void shouldShowOneEventsWay() {
         streams("main");
         api.responses("GET /v1/streams/main/events/" + ID + "/trace", TRACE);
