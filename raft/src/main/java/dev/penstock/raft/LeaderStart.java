@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,8 @@ final class LeaderStart {
     private final CommandSubmitter submitter;
     private final LongConsumer serve;
     private final AtomicLong explainedTerm = new AtomicLong(NONE);
+    private LongFunction<CompletableFuture<?>> preparation = _ -> CompletableFuture.completedFuture(null);
+    private long preparedTerm = NONE;
     private long waitingTerm = NONE;
     private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
 
@@ -43,9 +46,15 @@ final class LeaderStart {
         this.serve = serve;
     }
 
+    /** Sets what a leader does once in each term before it serves. It serves when that has ended, also with a failure. */
+    synchronized void prepareWith(LongFunction<CompletableFuture<?>> step) {
+        preparation = step;
+    }
+
     /** This node leads in that term, and has applied all earlier entries. */
     synchronized void elected(long term) {
         waitingTerm = term;
+        preparedTerm = NONE;
         serveIfRaised();
     }
 
@@ -62,11 +71,19 @@ final class LeaderStart {
 
     private boolean serveIfRaised() {
         boolean raised = appliedLevel.getAsInt() >= Feature.LOWEST_SERVED_LEVEL;
-        if (raised) {
-            serve.accept(waitingTerm);
-            waitingTerm = NONE;
+        if (raised && preparedTerm != waitingTerm) {
+            long term = waitingTerm;
+            preparedTerm = term;
+            CompletableFuture<?> unused = preparation.apply(term).whenComplete((_, _) -> prepared(term));
         }
         return raised;
+    }
+
+    private synchronized void prepared(long term) {
+        if (term == waitingTerm) {
+            serve.accept(term);
+            waitingTerm = NONE;
+        }
     }
 
     private CompletableFuture<Void> explainWait(long term) {

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
@@ -113,6 +114,11 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     }
 
     // ---- start ----
+
+    /** Sets what this node does in each term that it leads, before it serves. The step must not block. Call it before the start. */
+    public void beforeServing(LongFunction<CompletableFuture<?>> step) {
+        leaderStart.prepareWith(step);
+    }
 
     /** Starts a node that has no HTTP port. */
     public void start() throws StartRefused {

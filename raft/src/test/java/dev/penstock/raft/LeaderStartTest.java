@@ -55,6 +55,27 @@ class LeaderStartTest {
     }
 
     @Test
+    void shouldServeAfterThePreparationOfItsOwnTermHoweverThatEnds() {
+        level = LOWEST_SERVED_LEVEL;
+        List<CompletableFuture<?>> preparations = new ArrayList<>();
+        start.prepareWith(_ -> {
+            preparations.add(new CompletableFuture<>());
+            return preparations.getLast();
+        });
+
+        start.elected(4);
+        start.leading(4);
+        start.elected(6);
+        start.leading(6);
+        preparations.getFirst().complete(null);
+        assertThat(preparations).hasSize(2);
+        assertThat(served).isEmpty();
+
+        preparations.getLast().completeExceptionally(new IllegalStateException("no clocks"));
+        assertThat(served).containsExactly(6L);
+    }
+
+    @Test
     void shouldServeOnlyWhenTheRaiseIsApplied() {
         start.elected(4);
         start.leading(4);

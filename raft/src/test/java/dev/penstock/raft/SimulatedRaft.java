@@ -140,8 +140,9 @@ public final class SimulatedRaft implements AppliedState {
         machine = installed;
     }
 
-    public void leaderReady(long term) {
+    public void leaderReady(long term, Runnable beforeServing) {
         proposer.lead(term, ClusterClock.startingAt(machine.clockMillis(), nanoTime));
+        beforeServing.run();
         leaderWatch.ready(term, nodeId);
     }
 

@@ -19,6 +19,7 @@ import dev.penstock.broker.node.cluster.ClusterPeers;
 import dev.penstock.broker.node.cluster.ClusterWatch;
 import dev.penstock.broker.node.cluster.DiskWatch;
 import dev.penstock.broker.node.cluster.HistoryCopy;
+import dev.penstock.broker.node.cluster.MemberClocks;
 import dev.penstock.broker.node.cluster.RepairPeers;
 import dev.penstock.broker.node.cluster.SkipPeers;
 import dev.penstock.broker.node.fitness.Duties;
@@ -242,6 +243,8 @@ public final class Node implements AutoCloseable {
         RaftConfig raftConfig = raftChange.apply(NodeSettings.raft(config));
         RaftNode opened = new RaftNode(
                 raftConfig, identity, directory, machines, repairPeers, membership::askToRaise, disk, marking);
+        open.add("clocks", new MemberClocks(config.node().id(), opened, network.client(), network.peers()))
+                .start(network.handlers());
         opened.start(network.members());
         open.add("Raft", opened);
         ScheduledExecutorService repairs =

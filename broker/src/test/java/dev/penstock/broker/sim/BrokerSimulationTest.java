@@ -111,6 +111,14 @@ class BrokerSimulationTest {
                 .isGreaterThan(20);
     }
 
+    @Test
+    @Tag("slow")
+    void shouldEndDelaysOnTimeWhateverTheClocksAndTheOutages() {
+        Seed.forEach(LongStream.range(104, 109), seed -> run(seed, Sabotage.NONE));
+
+        assertThat(totals.delaysChecked).as("checks of a delay after an outage").isGreaterThan(20);
+    }
+
     private static LongStream fixedSeeds() {
         // In the worlds from 44 to 49, and from 94 to 99, consumers repeat their receives.
         LongStream all = LongStream.concat(LongStream.range(0, 86), LongStream.range(94, 100));

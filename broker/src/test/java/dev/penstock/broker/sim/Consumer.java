@@ -353,6 +353,10 @@ final class Consumer {
     }
 
     private void ack(int most) {
+        if (world.countsOutages && world.mishap(2)) {
+            nack();
+            return;
+        }
         List<Held> some = some(most);
         if (some.isEmpty()) {
             return;
@@ -380,7 +384,7 @@ final class Consumer {
         if (some.isEmpty()) {
             return;
         }
-        long delayMillis = world.random.nextBoolean() ? 0 : world.below(3_000);
+        long delayMillis = world.random.nextBoolean() ? 0 : world.below(world.countsOutages ? 8_000 : 3_000);
         call(
                 groups -> groups.nack(some.get(0).group().name(), receipts(some), delayMillis),
                 (process, decided) -> dropLost(some, decided),

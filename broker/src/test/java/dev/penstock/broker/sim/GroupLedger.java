@@ -345,6 +345,31 @@ final class GroupLedger {
         }
     }
 
+    /** What is left of the delay of a nack is what is left by true time, whoever has led meanwhile. */
+    void requireTimelyDelays(MachineView view, Moment moment) {
+        for (UnsettledMessage row : view.unreplayed(
+                view.group(id).orElseThrow(),
+                Integer.MAX_VALUE,
+                one -> one.state() == UnsettledMessage.State.DELAYED)) {
+            MessageFate message = messages.get(row.offset());
+            if (message != null && !message.free && !message.delayed) {
+                world.totals.delaysChecked += row.lease().leaseIndex() < lastOutageIndex(view) ? 1 : 0;
+                long leftMillis = view.outages().endOf(row) - moment.clockMillis();
+                long trulyLeftMillis =
+                        TimeUnit.NANOSECONDS.toMillis(message.exclusiveUntilNanos - moment.stampedNanos());
+                assertThat(leftMillis - trulyLeftMillis)
+                        .as("milliseconds by which the delay of %s is late", at(row.offset()))
+                        .isBetween(-5L, 200L);
+            }
+        }
+    }
+
+    private static long lastOutageIndex(MachineView view) {
+        return view.outages().latest().isEmpty()
+                ? 0
+                : view.outages().latest().getLast().index();
+    }
+
     void requireEnded(MessageFate message, long offset, String what, long nowNanos) {
         if (nowNanos + STAMP_NANOS < message.exclusiveUntilNanos) {
             throw new AssertionError(at(offset) + " " + what + " " + (message.exclusiveUntilNanos - nowNanos) / 1000

@@ -153,6 +153,9 @@ final class History {
         try (MachineView view = machine.openView()) {
             groups.values().forEach(group -> group.deaths.buried(view, moment));
             groups.values().forEach(group -> group.counted(view));
+            if (world.countsOutages) {
+                groups.values().forEach(group -> group.requireTimelyDelays(view, moment));
+            }
         }
         if (applied.replies().stream().anyMatch(History::endedSomething)) {
             try (MachineView view = machine.openView()) {
@@ -178,6 +181,9 @@ final class History {
         stream.applied(command, reply, moment, this::startOfQueue);
         if (command instanceof GroupCommand.CreateGroup create && reply instanceof Reply.GroupCreated created) {
             created(create, created);
+        } else if (command instanceof GroupCommand.CreateGroupWithParts whole
+                && reply instanceof Reply.GroupCreated created) {
+            created(whole.create(), created);
         } else if (command instanceof GroupCommand.DeleteGroup delete && reply instanceof Reply.Done) {
             groups.remove(delete.groupId());
             world.totals.deletes++;

@@ -4,6 +4,7 @@ import dev.penstock.base.ports.LeaderView.Role;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.tasks.OutageCounter;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.broker.features.sources.BackfillService;
@@ -309,8 +310,14 @@ final class NodeProcess {
         // A leader that has just stepped down in the same term may hear of its readiness too late.
         if (peer.role == Role.LEADER || (entry.proposer() == this && world.mishap(2))) {
             readyNanos = nanoTime();
-            node.leaderReady(entry.term());
+            node.leaderReady(entry.term(), () -> countOutage(entry.term()));
             world.trace("ready in term", peer.id, entry.term());
+        }
+    }
+
+    private void countOutage(long term) {
+        if (world.countsOutages) {
+            CompletableFuture<?> unused = new OutageCounter(node, node.submitter(), new WallClocks(world)).count(term);
         }
     }
 

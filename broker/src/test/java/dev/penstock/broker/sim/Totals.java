@@ -64,6 +64,7 @@ final class Totals {
     long waited;
     long leftOut;
     long delayed;
+    long delaysChecked;
     long repetitions;
     long trimmedEvents;
     long lost;

@@ -40,6 +40,9 @@ final class World {
     /** Of this seed: groups switch on their order. */
     final boolean switching;
 
+    /** Of this seed: the time without a leader counts for delays, by clocks that are wrong. */
+    final boolean countsOutages;
+
     private final int paceNanos;
 
     private final Traced[] trace = new Traced[TRACED_STEPS];
@@ -54,6 +57,7 @@ final class World {
         this.totals = totals;
         this.repeating = seed % 50 >= 44;
         this.switching = !repeating && (seed < 0 || seed >= 100);
+        this.countsOutages = seed >= 104 && seed < 144;
         this.quiet = seed % 4 == 3;
         this.paceNanos = PACES_NANOS[below(PACES_NANOS.length)];
         this.diskOneIn = DISKS_ONE_IN[below(DISKS_ONE_IN.length)];

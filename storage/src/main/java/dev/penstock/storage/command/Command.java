@@ -11,6 +11,7 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * Command in the Raft log. A released command never changes its meaning; a changed rule is a new command with a new tag
@@ -63,6 +64,7 @@ public sealed interface Command
                 Command.RetryLater,
                 Command.Sweep,
                 Command.RecordBackup,
+                Command.RecordClocks,
                 Command.Mark,
                 Command.RaiseFeatureLevel {
 
@@ -377,6 +379,15 @@ public sealed interface Command
 
     /** Replaces the backup that the cluster expects in its target. Repeated: changes nothing. */
     record RecordBackup(KnownBackup backup) implements Command {}
+
+    /**
+     * Replaces the stored clocks of the members, and brings the end of every delay that has begun nearer by the outage. Repeated: counts
+     * the outage twice, so a leader proposes one only once, before it serves.
+     *
+     * @param outageMillis time for which log time has stood still
+     * @param clocks by node id, how far the wall clock is ahead of log time
+     */
+    record RecordClocks(long outageMillis, SortedMap<String, Long> clocks) implements Command {}
 
     /**
      * Records the digests at this place of the log, for comparison between nodes; also the no-op for an idle follower.

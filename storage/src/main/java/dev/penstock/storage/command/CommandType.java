@@ -3,6 +3,7 @@ package dev.penstock.storage.command;
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.ModelCodec;
+import dev.penstock.storage.codec.OutageCodec;
 import dev.penstock.storage.codec.SourceDefinitionCodec;
 import dev.penstock.storage.codec.UnknownFormatException;
 import dev.penstock.storage.model.BackfillState;
@@ -300,6 +301,12 @@ public enum CommandType {
     DIVERGE(76, Feature.HISTORIES, HistoryCommand.Diverge.class, HistoryCodec::writeDiverge, HistoryCodec::readDiverge),
     MARK(51, Command.Mark.class, (out, c) -> {}, in -> new Command.Mark()),
     RECORD_BACKUP(80, Feature.KNOWN_BACKUP, Command.RecordBackup.class, BackupCodec::write, BackupCodec::read),
+    RECORD_CLOCKS(
+            107,
+            Feature.SOURCE_DEFINITIONS,
+            Command.RecordClocks.class,
+            (out, c) -> OutageCodec.writeClocks(out.zigzag(c.outageMillis()), c.clocks()),
+            in -> new Command.RecordClocks(in.zigzag(), OutageCodec.readClocks(in))),
     RECORD_OMISSION(
             86,
             Feature.LARGE_VALUES,

@@ -256,7 +256,7 @@ final class AcknowledgeHandler {
         }
         UnsettledMessage next = delayMillis == 0
                 ? UnsettledMessages.with(row.message(), State.READY, 0)
-                : UnsettledMessages.with(row.message(), State.DELAYED, entry.after(delayMillis));
+                : UnsettledMessages.with(row.message(), State.DELAYED, messages.inDelayTime(entry.after(delayMillis)));
         messages.failDelivery(entry, group, row, next);
         return ItemResult.OK;
     }

@@ -6,10 +6,12 @@ import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.Outages;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import dev.penstock.storage.table.DueTable;
 import dev.penstock.storage.table.DueTable.Due;
+import dev.penstock.storage.table.OutageTable;
 import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
 import dev.penstock.storage.table.WebhookTable;
@@ -20,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Ends leases and delays that are due by log time, earliest first, over all groups. Silently removes rows of ended
+ * Ends leases that are due by log time and delays that are due by {@linkplain Outages delay time}, earliest first, over all groups. Silently removes rows of ended
  * generations that it meets. Also ends delays early for an operator. Touches at most {@link #MAX_ROWS} due rows, and five
  * rows for each. The last range that it splits may reach beyond that limit.
  */
@@ -90,6 +92,20 @@ final class ExpiryHandler {
                 : UnsettledTable.markExpired(entry.tx, group.id, group.generation, row);
     }
 
+    Reply recordClocks(ApplyContext entry, Command.RecordClocks c) {
+        if (!entry.isPlannedInItsTerm()) {
+            return Refusal.staleTerm(entry);
+        }
+        if (c.outageMillis() < 0 || c.outageMillis() > Outages.MAX_TOTAL_MILLIS - dueTimes.outageMillis()) {
+            return Refusal.malformed("expected outages of 0 to " + Outages.MAX_TOTAL_MILLIS + " ms in all");
+        }
+        Outages next = OutageTable.get(entry.tx)
+                .with(new Outages.Outage(entry.index, entry.clockMillis, c.outageMillis()), c.clocks());
+        OutageTable.set(entry.tx, next);
+        dueTimes.outageMillis(next.totalMillis());
+        return new Reply.Done();
+    }
+
     Reply retryNow(ApplyContext entry, Command.RetryNow c) {
         if (c.offsets().length > MAX_ROWS || !GrantHandler.risesWithin(c.offsets(), 0, Long.MAX_VALUE)) {
             return Refusal.malformed("expected at most " + MAX_ROWS + " rising offsets");
@@ -129,24 +145,35 @@ final class ExpiryHandler {
     /** Jumps from one time with rows to the next: between them are tombstones of acknowledged messages. */
     private List<Due> collect(ApplyContext entry, int max) {
         List<Due> found = new ArrayList<>();
-        long due = dueTimes.next();
-        if (max == 0 || due > entry.clockMillis) {
+        long due = dueTimes.dueAfter(Long.MIN_VALUE, entry.clockMillis);
+        if (max == 0 || due == Long.MAX_VALUE) {
             return found;
         }
         try (Cursor cursor = entry.tx.cursor(ColumnFamily.STATE, DueTable.range(due))) {
-            while (due <= entry.clockMillis && found.size() < max) {
+            while (due != Long.MAX_VALUE && found.size() < max) {
                 while (cursor.isValid() && DueTable.at(cursor).dueMillis() == due && found.size() < max) {
-                    found.add(DueTable.at(cursor));
+                    Due row = DueTable.at(cursor);
+                    if (due <= entry.clockMillis || isDelay(entry, row)) {
+                        found.add(row);
+                    }
                     cursor.next();
                 }
-                due = dueTimes.after(due);
+                due = dueTimes.dueAfter(due, entry.clockMillis);
                 boolean there = cursor.isValid() && DueTable.at(cursor).dueMillis() == due;
-                if (!there && due <= entry.clockMillis) {
+                if (!there && due != Long.MAX_VALUE) {
                     cursor.seek(DueTable.range(due).from());
                 }
             }
         }
         return found;
+    }
+
+    /** A lease can have the same number as a delay that is over, because it ends by log time. */
+    private static boolean isDelay(ApplyContext entry, Due due) {
+        Stored row = UnsettledTable.get(entry.tx, due.groupId(), due.generation(), due.offset());
+        return row != null
+                && row.message().state() == State.DELAYED
+                && row.message().dueMillis() == due.dueMillis();
     }
 
     private static Stored find(ApplyContext entry, Due due) {

@@ -204,7 +204,7 @@ final class GrantHandler {
                             offset,
                             isDue ? State.READY : State.DELAYED,
                             new LeaseRef(offset, entry.index, firstOrdinal + i),
-                            isDue ? 0 : due,
+                            isDue ? 0 : messages.inDelayTime(due),
                             0,
                             0,
                             KeyOrder.NONE));

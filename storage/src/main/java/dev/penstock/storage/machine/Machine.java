@@ -307,6 +307,7 @@ public final class Machine {
             case TRIM_QUEUE -> trims.trimQueue(entry, (RetentionCommand.TrimQueue) command);
             case EXPIRE -> expiry.expire(entry, (Command.Expire) command);
             case EXPIRE_OR_RELEASE -> expiry.expire(entry, (Command.ExpireOrRelease) command);
+            case RECORD_CLOCKS -> expiry.recordClocks(entry, (Command.RecordClocks) command);
             case RETRY_NOW -> expiry.retryNow(entry, (Command.RetryNow) command);
             case SWEEP -> sweeps.sweep(entry, (Command.Sweep) command);
             case TRIM -> trims.trim(entry, (RetentionCommand.Trim) command);

@@ -20,6 +20,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.Outages;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.ReplayedOffset;
@@ -54,6 +55,7 @@ import dev.penstock.storage.table.LargeValueTable;
 import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.LinkTable;
 import dev.penstock.storage.table.MetaTable;
+import dev.penstock.storage.table.OutageTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.ReadyTable;
@@ -95,6 +97,8 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
     /** Read when it is first wanted: most views are opened for a group or a message. */
     private MetaTable.@Nullable Progress progress;
 
+    private @Nullable Outages outages;
+
     MachineView(ReadView view, VersionCache versions) {
         this.view = view;
         this.versions = versions;
@@ -123,6 +127,13 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
     /** Log time as of the last applied entry. */
     public long clockMillis() {
         return counters().clockMillis();
+    }
+
+    public Outages outages() {
+        if (outages == null) {
+            outages = OutageTable.get(view);
+        }
+        return outages;
     }
 
     @Override

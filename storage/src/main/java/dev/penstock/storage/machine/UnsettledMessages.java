@@ -185,7 +185,12 @@ final class UnsettledMessages {
         long millis = Backoff.millis(group.config, failed.deliveries());
         return millis == 0 || !state.counters().supports(Feature.DELIVERY_LIMITS)
                 ? failed
-                : with(failed, State.DELAYED, Math.max(failed.dueMillis(), entry.after(millis)));
+                : with(failed, State.DELAYED, Math.max(failed.dueMillis(), inDelayTime(entry.after(millis))));
+    }
+
+    /** Converts a log time to the time in which a delayed message has its end. Never overflows. */
+    long inDelayTime(long logMillis) {
+        return Math.min(logMillis, Long.MAX_VALUE - 1 - dueTimes.outageMillis()) + dueTimes.outageMillis();
     }
 
     /** Exhausts a message at once. Until it is stored as a dead letter, the reason waits in the row of its error. */
@@ -215,7 +220,8 @@ final class UnsettledMessages {
     /** Does the same, but hides the message for a time. A queue gives it up when it would give up a failed one. */
     void retryLater(ApplyContext entry, Group group, Stored leased, long delayMillis, String error) {
         Stored row = putError(entry, group, leased, error);
-        UnsettledMessage next = with(uncounted(entry, row.message()), State.DELAYED, entry.after(delayMillis));
+        UnsettledMessage next =
+                with(uncounted(entry, row.message()), State.DELAYED, inDelayTime(entry.after(delayMillis)));
         if (isTooOldToRetry(entry, group, next.offset())) {
             retire(entry, group, row, next);
         } else {
@@ -451,7 +457,7 @@ final class UnsettledMessages {
             }
             case LEASED, DELAYED -> {
                 DueTable.insert(entry.tx, due(group.id, group.generation, message));
-                dueTimes.add(message.dueMillis());
+                dueTimes.add(message);
             }
             case EXHAUSTED -> {
                 ExhaustedTable.insert(entry.tx, exhausted(group.id, group.generation, message));
@@ -507,7 +513,7 @@ final class UnsettledMessages {
 
     private void removeDue(ApplyContext entry, int groupId, long generation, UnsettledMessage message) {
         DueTable.delete(entry.tx, due(groupId, generation, message));
-        dueTimes.remove(message.dueMillis());
+        dueTimes.remove(message);
     }
 
     private static DueTable.Due due(int groupId, long generation, UnsettledMessage message) {

@@ -5,7 +5,7 @@ package dev.penstock.storage.model;
  *
  * @param lease newest lease; kept after expiry and nack, so that the newest one stays known
  * @param offset offset in the group's stream, a {@link RedrivenOffset} or a {@link ReplayedOffset}
- * @param dueMillis log time at which the lease or the delay ends; else 0
+ * @param dueMillis log time at which the lease ends, or {@linkplain Outages delay time} at which the delay ends; else 0
  * @param deliveries number of deliveries; 0 = delayed before its first delivery, or that delivery was released
  *     uncounted
  * @param firstDeliveredWallMillis wall-clock time of the first delivery, for people; 0 = none yet

@@ -68,6 +68,11 @@ public final class UnsettledTable {
         return value == null ? null : new Stored(decode(offset, value), value);
     }
 
+    /** Key range of all groups. */
+    public static KeyRange all() {
+        return KeyRange.within(RowKey.of(RowKey.UNSETTLED), RowKey.of(RowKey.UNSETTLED));
+    }
+
     /** Key range of the generation from the offset on. */
     public static KeyRange range(int groupId, long generation, long fromOffset) {
         return KeyRange.within(

@@ -44,6 +44,7 @@ class CommandCodecTest {
                     GoldenCommands.ofNewSources(),
                     GoldenCommands.ofDefinitions(),
                     GoldenCommands.ofOrder(),
+                    GoldenCommands.ofClocks(),
                     GoldenCommands.ofSinkRecords(),
                     GoldenCommands.ofGroupEnds(),
                     GoldenCommands.ofFills(),

@@ -72,6 +72,11 @@ class GoldenCommandTest {
     }
 
     @Test
+    void shouldWriteAndReadTheClocksByteForByte() {
+        check("commands-clocks-v1.txt", GoldenCommands.ofClocks(), List.of(new Command.Mark()));
+    }
+
+    @Test
     void shouldWriteAndReadTheOrderingOfAGroupByteForByte() {
         check("commands-order-v1.txt", GoldenCommands.ofOrder(), List.of(new Command.Mark()));
     }

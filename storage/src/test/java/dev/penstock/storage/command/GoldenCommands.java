@@ -307,6 +307,11 @@ public final class GoldenCommands {
                         "main", hash.plus(SourceDefinition.OF_OLD_SOURCE), SourceDefinition.EMPTY));
     }
 
+    /** The command of feature level 12 that counts an outage. */
+    public static List<Command> ofClocks() {
+        return List.of(new Command.RecordClocks(70_000, new TreeMap<>(Map.of("n1", 1_700_000_000_000L, "n2", -5L))));
+    }
+
     /** The command of feature level 12 that orders a group. */
     public static List<Command> ofOrder() {
         return List.of(new GroupCommand.OrderGroup(

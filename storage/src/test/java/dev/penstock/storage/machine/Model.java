@@ -230,6 +230,7 @@ final class Model {
             case MARK -> new Reply.Marked(0);
             case APPEND_VERSIONS -> sources.appendVersions((VersionCommand.AppendVersions) command, clock);
             case RECORD_BACKUP,
+                    RECORD_CLOCKS,
                     RECORD_OMISSION,
                     MARK_NEW_SOURCE,
                     CHANGE_DEFINITION,

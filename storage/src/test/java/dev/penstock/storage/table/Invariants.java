@@ -12,6 +12,7 @@ import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.LeasedRange;
+import dev.penstock.storage.model.Outages;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.StreamState;
@@ -312,12 +313,15 @@ public final class Invariants {
 
     /** Each message has exactly its index rows, and there are no others. */
     private void indexRows() {
+        Outages outages = OutageTable.get(reader);
         long next = Long.MAX_VALUE;
         try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.DUE))) {
             for (; cursor.isValid(); cursor.next()) {
                 DueTable.Due row = DueTable.at(cursor);
                 require(due.remove(row), "due row has its message", row);
-                next = Math.min(next, row.dueMillis());
+                UnsettledTable.Stored own = UnsettledTable.get(reader, row.groupId(), row.generation(), row.offset());
+                boolean isOwn = own != null && own.message().dueMillis() == row.dueMillis();
+                next = Math.min(next, isOwn ? Math.max(0, outages.endOf(own.message())) : row.dueMillis());
             }
         }
         try (Cursor cursor = reader.cursor(ColumnFamily.STATE, table(RowKey.READY))) {

@@ -9,6 +9,7 @@ import dev.penstock.expressions.lineage.ColumnNames;
 import dev.penstock.expressions.lineage.StreamNames;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.sinks.types.settings.MigrationField;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventFilter;
@@ -407,16 +408,23 @@ public final class GroupFilter {
     }
 
     /**
-     * Log time from which the event may be delivered: its append plus the delay of its sender, or else of its group. In
+     * Log time from which the event may be delivered: its append plus the delay of its sender, or else of its group, less the outages since. In
      * an ordered queue all have the same delay, or a message would overtake an earlier one of its group.
      *
      * @param groupDelayMillis of the group as it is now: it may change while the filter stays
      */
-    public long dueMillis(LogBatch batch, int i, long groupDelayMillis) {
+    public long dueMillis(MachineView view, LogBatch batch, int i, long groupDelayMillis) {
+        long delayMillis = delayMillis(batch, i, groupDelayMillis);
+        return delayMillis == 0
+                ? 0
+                : Math.max(0, batch.stampMillis() + delayMillis - view.outages().millisAfter(batch.logIndex()));
+    }
+
+    /** Returns the delay of the event's sender, or else of its group. */
+    public long delayMillis(LogBatch batch, int i, long groupDelayMillis) {
         SendOptions options =
                 hasSingleDelay() ? SendOptions.NONE : batch.columns().messages().of(i);
-        long delayMillis = options.hasDelay() ? options.delaySeconds() * 1_000L : groupDelayMillis;
-        return delayMillis == 0 ? 0 : batch.stampMillis() + delayMillis;
+        return options.hasDelay() ? options.delaySeconds() * 1_000L : groupDelayMillis;
     }
 
     public boolean wants(Action action) {

@@ -404,7 +404,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             LogBatch batch = batchAt(at);
             boolean[] wanted = filter.subjects(batch);
             long[] subjects = EventOrders.subjects(batch);
-            due = filter.dueMillis(batch, 0, group.config().delayMillis()) <= nowMillis;
+            due = filter.dueMillis(view, batch, 0, group.config().delayMillis()) <= nowMillis;
             for (; due && at < Math.min(to, batch.endOffset()); at++) {
                 int i = (int) (at - batch.baseOffset());
                 if (matches(batch, i, wanted)) {
@@ -424,7 +424,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 blocked.evaluatedTo(offset + 1);
                 continue;
             }
-            long dueMillis = filter.dueMillis(batch, i, group.config().delayMillis());
+            long dueMillis = filter.dueMillis(view, batch, i, group.config().delayMillis());
             if (dueMillis > nowMillis) {
                 notBeforeMillis = dueMillis;
                 return;

@@ -51,7 +51,7 @@ public final class RowVersions {
             long end,
             long nowMillis) {
         long delayMillis = group.config().delayMillis();
-        this.newestMillis = delayMillis == 0 ? Long.MAX_VALUE : nowMillis - delayMillis;
+        this.newestMillis = delayMillis == 0 ? Long.MAX_VALUE : view.outages().startOfDelay(delayMillis, nowMillis);
         this.view = view;
         this.streamId = group.streamId();
         this.filter = filter;

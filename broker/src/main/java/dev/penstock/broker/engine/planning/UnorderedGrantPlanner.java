@@ -132,7 +132,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
                     && filter.wants(batch, i)
                     && values.matches(batch, i)
                     && (versions == null || !versions.isSuperseded(batch, i))) {
-                long dueMillis = filter.dueMillis(batch, i, group.config().delayMillis());
+                long dueMillis = filter.dueMillis(view, batch, i, group.config().delayMillis());
                 if (dueMillis > nowMillis && filter.hasSingleDelay()) {
                     notBeforeMillis = dueMillis;
                     return;

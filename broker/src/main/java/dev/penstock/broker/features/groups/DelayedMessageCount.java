@@ -42,7 +42,8 @@ final class DelayedMessageCount {
             boolean[] wanted = filter.subjects(batch);
             for (; at < batch.endOffset(); at++) {
                 int i = Math.toIntExact(at - batch.baseOffset());
-                if (filter.matches(wanted, batch, i) && filter.dueMillis(batch, i, queueDelayMillis) > nowMillis) {
+                if (filter.matches(wanted, batch, i)
+                        && filter.dueMillis(log.view(), batch, i, queueDelayMillis) > nowMillis) {
                     delayed++;
                 }
             }

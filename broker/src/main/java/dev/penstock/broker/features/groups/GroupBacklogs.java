@@ -119,9 +119,7 @@ final class GroupBacklogs {
         return filters.of(group)
                 .filter(filter -> !filter.hasSingleDelay())
                 .flatMap(filter -> batches.at(view, group.streamId(), offset)
-                        .map(batch -> filter.dueMillis(batch, (int) (offset - batch.baseOffset()), ofGroup)
-                                - batch.stampMillis()))
-                .map(own -> Math.max(0, own))
+                        .map(batch -> filter.delayMillis(batch, (int) (offset - batch.baseOffset()), ofGroup)))
                 .orElse(ofGroup);
     }
 
@@ -134,7 +132,8 @@ final class GroupBacklogs {
             return 0;
         }
         long keptMillis = group.config().queue().map(QueueConfig::keptMillis).orElse(Long.MAX_VALUE);
-        count.delayed.count(log, count.all.first().orElseThrow(), nowMillis - Math.min(longestMillis, keptMillis) + 1);
+        long dueStampMillis = log.view().outages().startOfDelay(longestMillis, nowMillis);
+        count.delayed.count(log, count.all.first().orElseThrow(), Math.max(dueStampMillis, nowMillis - keptMillis) + 1);
         if (single) {
             return count.delayed.events(log.stream().end());
         }

@@ -73,8 +73,8 @@ final class OldestMessages {
     }
 
     /** A lease or a delay that is over counts too, because Penstock has to end it. */
-    private static boolean isAvailable(UnsettledMessage row, long logMillis) {
-        return row.dueMillis() <= logMillis;
+    private boolean isAvailable(UnsettledMessage row, long logMillis) {
+        return view.outages().endOf(row) <= logMillis;
     }
 
     private static Message of(UnsettledMessage row) {

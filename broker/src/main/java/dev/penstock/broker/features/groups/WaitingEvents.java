@@ -84,7 +84,8 @@ final class WaitingEvents {
     /** The read position moves only for a receive that has room left after the earlier events that are free. */
     private static boolean hasReadAllDue(WantedEvents.Log log, GroupState group, long atMillis) {
         return log.at(group.readPosition())
-                .filter(next -> next.stampMillis() + group.config().delayMillis() < atMillis)
+                .filter(next -> next.stampMillis()
+                        < log.view().outages().startOfDelay(group.config().delayMillis(), atMillis))
                 .isEmpty();
     }
 

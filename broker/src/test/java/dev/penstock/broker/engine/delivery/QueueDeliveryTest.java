@@ -7,6 +7,7 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.groups.SteppedGroups;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -197,6 +199,61 @@ class QueueDeliveryTest {
         assertThat(receive("jobs")).containsExactly("usual");
         pass(890_000);
         assertThat(receive("jobs")).containsExactly("hour");
+    }
+
+    /** The next leader has found that log time has stood still for this long. */
+    private void outage(long millis) {
+        log.submit(List.of(new Command.RecordClocks(millis, new TreeMap<>()))).join();
+        stepped = stepped();
+        pass(0);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Ordering.class,
+            names = {"NONE", "KEY"})
+    void shouldCountAnOutageOnlyForTheDelaysThatHadBegun(Ordering ordering) {
+        queue("jobs", ordering, 70_000);
+        send("jobs", "before", PLAIN);
+        outage(59_000);
+        pass(1_000);
+        send("jobs", "after", PLAIN);
+
+        pass(9_999);
+        assertThat(receive("jobs")).isEmpty();
+        pass(1);
+        assertThat(delayedBacklog("jobs")
+                        + stepped.service().describe("jobs").group().delayed())
+                .isEqualTo(1);
+        assertThat(receive("jobs")).containsExactly("before");
+        pass(59_999);
+        assertThat(receive("jobs")).isEmpty();
+        pass(1);
+        assertThat(receive("jobs")).containsExactly("after");
+    }
+
+    @Test
+    void shouldCountEachOutageOnceForADelayThatAReceiveHasStored() {
+        queue("jobs", Ordering.NONE, 0);
+        send("jobs", "early", delay(70));
+        assertThat(receive("jobs")).isEmpty();
+        send("jobs", "late", delay(900));
+        outage(70_000);
+        assertThat(receive("jobs")).containsExactly("early");
+
+        outage(829_999);
+        assertThat(receive("jobs")).isEmpty();
+        pass(1);
+        assertThat(receive("jobs")).containsExactly("late");
+    }
+
+    @Test
+    void shouldLoseNoJobToAnOutageThatIsLongerThanTheRetention() {
+        queue("jobs", Ordering.NONE, 0);
+        send("jobs", "kept", delay(5));
+        outage(TimeUnit.DAYS.toMillis(400));
+
+        assertThat(receive("jobs")).containsExactly("kept");
     }
 
     @Test

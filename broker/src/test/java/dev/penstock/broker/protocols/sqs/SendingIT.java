@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -360,6 +362,36 @@ class SendingIT {
         } finally {
             cluster.startStopped();
         }
+    }
+
+    @Test
+    void shouldCountTheTimeWithoutALeaderForADelay() throws Exception {
+        String url = queue("outage");
+        // A leader that is elected at the full feature level has recorded the clocks before it serves.
+        restartAll();
+        long beforeNanos = System.nanoTime();
+        sqs.sendMessage(request -> request.queueUrl(url).messageBody("later").delaySeconds(900));
+        long sentNanos = System.nanoTime();
+        assertThat(sqs.receiveMessage(request -> request.queueUrl(url)).messages())
+                .isEmpty();
+
+        restartAll();
+
+        long leastMillis = (System.nanoTime() - sentNanos) / 1_000_000;
+        String messages = cluster.get(cluster.leader(), "/v1/groups/outage/messages");
+        long mostMillis = (System.nanoTime() - beforeNanos) / 1_000_000;
+        Matcher left = Pattern.compile("\"ends_in\":\"(\\d+)(m?s)\"").matcher(messages);
+        assertThat(left.find()).as(messages).isTrue();
+        long passedMillis =
+                900_000 - Long.parseLong(left.group(1)) * (left.group(2).equals("s") ? 1_000 : 1);
+        // The time that the nodes take to tell their clocks is not counted.
+        assertThat(passedMillis).isBetween(leastMillis / 2, mostMillis + 100);
+    }
+
+    private void restartAll() throws Exception {
+        cluster.stopAll();
+        cluster.startStopped();
+        useNode(cluster.leader());
     }
 
     @Test

@@ -124,7 +124,8 @@ final class LogScan {
         for (long spent = 0; spent < BUDGET_BYTES && delayMillis == 0 && hasUnread() && wantsMore(allowance); ) {
             LogBatch batch = batches.at(view, group.streamId(), scanned).orElseThrow();
             spent += batch.columns().unpackedBytes();
-            delayMillis = Math.max(0, filter.dueMillis(batch, 0, group.config().delayMillis()) - nowMillis);
+            delayMillis =
+                    Math.max(0, filter.dueMillis(view, batch, 0, group.config().delayMillis()) - nowMillis);
             if (delayMillis == 0) {
                 scan(view, group, batch, versions, incomplete);
             }

@@ -294,7 +294,7 @@ public final class EventTrace {
         }
 
         private Unsettled seen(UnsettledMessage row) {
-            OptionalLong remaining = GroupInspection.remaining(row, state.logTimeMillis());
+            OptionalLong remaining = GroupInspection.remaining(view, row, state.logTimeMillis());
             return new Unsettled(
                     row,
                     log.shown(row.offset()),

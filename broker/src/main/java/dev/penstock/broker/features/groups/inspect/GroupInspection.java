@@ -153,7 +153,12 @@ public final class GroupInspection {
                     break;
                 }
                 messages.add(new Unsettled(
-                        row, log.shown(row.offset()), remaining(row), event, log.lastError(row), log.isReplay(row)));
+                        row,
+                        log.shown(row.offset()),
+                        remaining(view, row),
+                        event,
+                        log.lastError(row),
+                        log.isReplay(row)));
             }
             return new Messages(
                     view.appliedIndex(),
@@ -191,13 +196,14 @@ public final class GroupInspection {
                 if (keys.size() == query.limit() || (!keys.isEmpty() && bytes > ResponseMemory.MAX_EVENT_BYTES)) {
                     return new BlockedKeyPage(view.appliedIndex(), wallClock.millis(), keys, Optional.of(place));
                 }
-                keys.add(waiting(blocked, place, first, reason, log));
+                keys.add(waiting(view, blocked, place, first, reason, log));
             }
             return new BlockedKeyPage(view.appliedIndex(), wallClock.millis(), keys, Optional.empty());
         }
     }
 
     private BlockedKeyEvents waiting(
+            MachineView view,
             BlockedKey blocked,
             Place place,
             Optional<RenderedEvent> first,
@@ -211,7 +217,7 @@ public final class GroupInspection {
                 .map(message -> new Unsettled(
                         message,
                         log.shown(message.offset()),
-                        remaining(message),
+                        remaining(view, message),
                         log.metadata(message.offset()),
                         log.lastError(message),
                         log.isReplay(message)));
@@ -265,15 +271,15 @@ public final class GroupInspection {
         };
     }
 
-    private OptionalLong remaining(UnsettledMessage message) {
-        return remaining(message, state.logTimeMillis());
+    private OptionalLong remaining(MachineView view, UnsettledMessage message) {
+        return remaining(view, message, state.logTimeMillis());
     }
 
     /** Time until the lease or the delay ends, milliseconds of log time. */
-    static OptionalLong remaining(UnsettledMessage message, long nowMillis) {
+    static OptionalLong remaining(MachineView view, UnsettledMessage message, long nowMillis) {
         return message.state() == UnsettledMessage.State.READY || message.state() == UnsettledMessage.State.EXHAUSTED
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, message.dueMillis() - nowMillis));
+                : OptionalLong.of(Math.max(0, view.outages().endOf(message) - nowMillis));
     }
 
     /**
