@@ -35,7 +35,9 @@ import {endpointCard} from '../destinations/webhook.js';
 /** @param {Api.Group} group @param {Destination} destination */
 function buttons(group, destination) {
     const {name} = group;
-    const unfinished = counted((waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0), 'unacknowledged message');
+    const unfinished = group.backlog_unknown
+        ? 'its unacknowledged messages'
+        : counted((waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0), 'unacknowledged message');
     const lost = showsDeadLetters(group)
         ? `its position, ${unfinished} and ${counted(group.dead_letters ?? 0, 'dead letter')}`
         : `its position and ${unfinished}`;

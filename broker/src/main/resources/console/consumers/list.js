@@ -2,7 +2,7 @@ import {useQuery, useSettled} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {groupStatus, groupText, sectionOf, waiting} from '../logic/consumers.js';
+import {groupStatus, groupText, ifCounted, oldestAge, sectionOf, waiting} from '../logic/consumers.js';
 import {count, rate, seconds} from '../logic/format.js';
 import {refusal} from '../logic/scopes.js';
 import {amend} from '../shell/router.js';
@@ -30,11 +30,11 @@ function list(query, {groups, total, next}) {
                 cell: (group) => [nameLink(href([sectionOf(group), group.name]), group.name), h('span.hint', isolated(groupText(group)))]},
             {title: 'State', cell: (group) => mark(groupStatus(group, Date.now(), watched.get().alerts))},
             {title: 'Waiting', kind: 'number', sort: {href: at({sort: 'backlog'}), order: byBacklog ? 'descending' : undefined},
-                cell: (group) => count(waiting(group))},
+                cell: (group) => count(ifCounted(group, waiting(group)))},
             {title: 'In flight', kind: 'number', cell: (group) => count(group.in_flight)},
             {title: 'Dead', kind: 'number', cell: (group) => count(group.dead_letters)},
             {title: 'Acknowledged', kind: 'number', cell: (group) => rate(group.activity?.acknowledged_per_second)},
-            {title: 'Oldest', kind: 'number', cell: (group) => seconds(group.oldest_unsettled_age)},
+            {title: 'Oldest', kind: 'number', cell: (group) => seconds(oldestAge(group))},
             {title: 'Last asked', kind: 'number', cell: lastAsked},
         ]),
         pager(`${count(skip + 1)} to ${count(skip + groups.length)} of ${count(total)}`,

@@ -59,9 +59,12 @@ const blocked = (group, parked) => table('Blocked messages', parked, (message) =
 ]);
 
 /** @param {Api.Group} group @param {string} state */
-function nothing({backlog}, state) {
+function nothing({backlog, backlog_unknown: isUnknown}, state) {
     if (state) {
         return empty('good', `No message is ${messageStatus(state).word.toLowerCase()}`, 'The list shows one as soon as there is one.');
+    }
+    if (isUnknown) {
+        return empty('consumer', 'No message is under way', 'The leader is still counting the backlog.');
     }
     return backlog
         ? empty('consumer', 'No message is under way', `The backlog of ${counted(backlog, 'event')} has not been delivered yet.`)

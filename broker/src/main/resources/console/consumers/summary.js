@@ -2,7 +2,7 @@
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {can, filterText, showsDeadLetters, waiting} from '../logic/consumers.js';
+import {can, filterText, ifCounted, oldestAge, showsDeadLetters, waiting} from '../logic/consumers.js';
 import {count, counted, duration, offset, seconds, UNKNOWN} from '../logic/format.js';
 import {allows} from '../logic/scopes.js';
 import {transformText} from '../logic/transform.js';
@@ -49,12 +49,12 @@ const limitFacts = ({backoff, max_backoff: longest = '3600s', max_rate: rate, ma
 /** @param {Api.Group} group */
 export const groupFigures = (group) => figures([
     can(group, 'lease')
-        ? ['Waiting', count(waiting(group)), waitingNote(group)]
-        : ['Not written yet', count((waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0))],
+        ? ['Waiting', count(ifCounted(group, waiting(group))), waitingNote(group)]
+        : ['Not written yet', count(ifCounted(group, (waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0)))],
     can(group, 'lease') && ['In flight', count(group.in_flight)],
     can(group, 'lease') && ['Delayed', count(group.delayed)],
     showsDeadLetters(group) && ['Dead letters', count(group.dead_letters)],
-    ['Oldest message', group.oldest_unsettled_age === 0 ? 'none' : seconds(group.oldest_unsettled_age)],
+    ['Oldest message', oldestAge(group) === 0 ? 'none' : seconds(oldestAge(group))],
     group.delivery === 'pull' && ['Last asked', lastAsked(group), askedNote(group)],
 ]);
 

@@ -3,7 +3,7 @@ import {useQuery, useStore} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {destinationStatus, showsDeadLetters} from '../logic/consumers.js';
+import {destinationStatus, ifCounted, showsDeadLetters} from '../logic/consumers.js';
 import {count} from '../logic/format.js';
 import {refusal} from '../logic/scopes.js';
 import {titleOf} from '../logic/sinks.js';
@@ -23,7 +23,7 @@ const list = (sinks, alerts) => table('Destinations', sinks, ({name}) => name, [
         cell: ({name, destination}) => [nameLink(href(['destinations', name]), name), h('span.hint', isolated(destination))]},
     {title: 'Type', cell: ({type}) => titleOf(type)},
     {title: 'State', cell: (sink) => mark(destinationStatus(sink, alerts))},
-    {title: 'Waiting', kind: 'number', cell: (sink) => count(sink.backlog + sink.in_flight + sink.delayed)},
+    {title: 'Waiting', kind: 'number', cell: (sink) => count(ifCounted(sink, sink.backlog + sink.in_flight + sink.delayed))},
     {title: 'Dead letters', kind: 'number', cell: (sink) => showsDeadLetters(sink) && count(sink.dead_letters)},
 ]);
 

@@ -22,6 +22,16 @@ export const showsDeadLetters = (consumer) => can(consumer, 'dead_letters') || B
 /** The messages that wait for their first or next delivery. @param {Api.Group} group */
 export const waiting = (group) => (group.backlog === undefined ? undefined : group.backlog + (group.ready ?? 0));
 
+/**
+ * A figure that follows from the backlog, unless the leader has yet to count that.
+ * @param {{backlog_unknown?: boolean}} reader
+ * @param {number | undefined} value
+ */
+export const ifCounted = (reader, value) => (reader.backlog_unknown ? undefined : value);
+
+/** The age of the oldest message in seconds, if it is known. @param {Api.Group} group */
+export const oldestAge = (group) => ifCounted(group, group.oldest_unsettled_age);
+
 /** @param {{name: string}} group @param {Api.Alert} alert */
 export const isAbout = ({name}, {subject, subject_kind: kind}) => subject === name && ['group', 'webhook', 'sink'].includes(kind);
 
@@ -83,7 +93,7 @@ export function groupStatus(group, nowMillis, alerts = []) {
     if (group.delayed && !group.delay && !group.queue) {
         return {tone: 'warn', word: 'Retrying'};
     }
-    if (group.backlog === undefined) {
+    if (group.backlog === undefined || (group.backlog_unknown && !group.in_flight)) {
         return {tone: 'idle', word: 'Unknown'};
     }
     if (!waiting(group) && !group.in_flight) {

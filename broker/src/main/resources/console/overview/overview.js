@@ -4,7 +4,7 @@ import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {happeningList, nodeTiles} from '../cluster/nodes.js';
 import {href} from '../logic/address.js';
-import {groupStatus, waiting} from '../logic/consumers.js';
+import {groupStatus, ifCounted, oldestAge, waiting} from '../logic/consumers.js';
 import {bytes, count, rate, seconds} from '../logic/format.js';
 import {health, sourceStatus} from '../logic/health.js';
 import {allows, refusal} from '../logic/scopes.js';
@@ -86,8 +86,8 @@ const Backlogs = component(() => {
             : table('Largest backlogs', groups, ({name}) => name, [
                 {title: 'Group', cell: ({name}) => nameLink(href(['consumers', name]), name)},
                 {title: 'State', cell: (group) => mark(groupStatus(group, Date.now(), watched.get().alerts))},
-                {title: 'Waiting', kind: 'number', cell: (group) => count(waiting(group))},
-                {title: 'Oldest', kind: 'number', cell: (group) => seconds(group.oldest_unsettled_age)},
+                {title: 'Waiting', kind: 'number', cell: (group) => count(ifCounted(group, waiting(group)))},
+                {title: 'Oldest', kind: 'number', cell: (group) => seconds(oldestAge(group))},
             ]))));
 });
 

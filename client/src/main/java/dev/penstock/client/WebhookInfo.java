@@ -63,6 +63,11 @@ public record WebhookInfo(@JsonValue ObjectNode json) {
         return json.path("backlog").asLong();
     }
 
+    /** False while the leader has counted too little of the stream. {@link #backlog} is then a guess of at least 1. */
+    public boolean isBacklogKnown() {
+        return !json.path("backlog_unknown").asBoolean();
+    }
+
     public long inFlight() {
         return json.path("in_flight").asLong();
     }

@@ -186,7 +186,8 @@ final class NodeSamples {
                 described.group().exhausted(),
                 described.group().deadLetters(),
                 missing(described),
-                GroupEnd.isReached(described.group()));
+                GroupEnd.isReached(described.group()),
+                described.isBacklogKnown());
     }
 
     private int missing(GroupDescription described) {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.destinations;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.cli.common.BacklogText;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.StartPositionOption;
@@ -212,7 +213,7 @@ final class SharedCommands {
             }
             session.err()
                     .println("deleted " + name + " with its group" + (isWebhooks() ? " and signing secret" : "")
-                            + " (backlog: " + found.backlog() + ", in flight or delayed: "
+                            + " (backlog: " + BacklogText.of(found) + ", in flight or delayed: "
                             + (found.inFlight() + found.delayed()) + ", dead letters: " + found.deadLetters() + ")");
         }
     }

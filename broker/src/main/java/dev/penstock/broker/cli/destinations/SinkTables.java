@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.destinations;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.cli.common.BacklogText;
 import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.TextTable;
@@ -75,7 +76,7 @@ final class SinkTables {
                     one.name(),
                     one.type(),
                     state(one),
-                    one.backlog(),
+                    BacklogText.of(one),
                     one.inFlight(),
                     one.deadLetters(),
                     one.destination()));
@@ -199,7 +200,7 @@ final class SinkTables {
     }
 
     private static List<Object> cells(SinkInfo one) {
-        return List.of(one.name(), state(one), one.backlog(), one.inFlight(), one.delayed(), one.deadLetters());
+        return List.of(one.name(), state(one), BacklogText.of(one), one.inFlight(), one.delayed(), one.deadLetters());
     }
 
     /** One line for each attempt, and then the details of the newest one with each result. */

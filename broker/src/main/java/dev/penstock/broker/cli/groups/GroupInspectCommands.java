@@ -3,10 +3,10 @@ package dev.penstock.broker.cli.groups;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.settings.Setting;
+import dev.penstock.broker.cli.common.BacklogText;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
-import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.broker.cli.common.TextTable;
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupInfo;
@@ -54,7 +54,7 @@ final class GroupInspectCommands {
             table.row("visibility timeout", group.visibilityTimeout())
                     .row("low watermark", group.floor())
                     .row("read position", group.scan())
-                    .row("backlog", group.backlog())
+                    .row("backlog", BacklogText.of(group))
                     .row("in flight", group.inFlight())
                     .row("delayed", group.delayed())
                     .row("ready", group.ready())
@@ -69,7 +69,7 @@ final class GroupInspectCommands {
             table.row("retention", group.retention())
                     .row("lost to it at most", group.lostAtMost())
                     .row("filter failures", group.filterFailures())
-                    .row("oldest unsettled", Quantities.age(group.oldestUnsettledAge()));
+                    .row("oldest unsettled", BacklogText.oldest(group));
 
             addOptional(table, group);
             ReplayProgress.addTo(table, session, group.json());

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.groups;
 
+import dev.penstock.broker.cli.common.BacklogText;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ParentCommand;
@@ -46,10 +47,10 @@ public final class GroupsCommand extends ParentCommand {
         groups.forEach(group -> table.row(
                 group.name(),
                 group.stream(),
-                group.backlog(),
+                BacklogText.of(group),
                 group.inFlight(),
                 group.delayed(),
-                Quantities.age(group.oldestUnsettledAge()),
+                BacklogText.oldest(group),
                 group.state() + (group.state().equals("finished") && group.lostAtMost() > 0 ? ", with losses" : "")));
         table.print(out);
     }
@@ -148,7 +149,7 @@ public final class GroupsCommand extends ParentCommand {
                     group, "group '" + group + "' would be deleted with its position and its dead letters", "");
             PenstockClient client = session.client();
             GroupInfo found = client.group(group);
-            String contents = "its position, a backlog of " + found.backlog() + " and "
+            String contents = "its position, " + BacklogText.phrase(found) + " and "
                     + Quantities.count(found.deadLetters(), "dead letter");
             consent.ask("group '" + group + "' would be deleted with " + contents);
             client.deleteGroup(group);

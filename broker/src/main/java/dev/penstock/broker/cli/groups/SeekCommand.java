@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.groups;
 
+import dev.penstock.broker.cli.common.BacklogText;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -63,7 +64,7 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
             GroupInfo before = client.group(group);
             Sought planned = client.seek(group, seek, true);
             session.warn(planned.warnings());
-            consent.ask("group '" + group + "', which has a backlog of " + before.backlog() + ", would move from "
+            consent.ask("group '" + group + "', which has " + BacklogText.phrase(before) + ", would move from "
                     + planned.from() + " to " + planned.to() + ": " + effect(planned)
                     + matching(planned).map(text -> "; " + text).orElse("")
                     + end(planned).map(text -> "; " + text).orElse(""));

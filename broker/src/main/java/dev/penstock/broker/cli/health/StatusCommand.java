@@ -3,6 +3,7 @@ package dev.penstock.broker.cli.health;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.cli.common.BacklogText;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Lines;
@@ -180,8 +181,8 @@ public final class StatusCommand extends ClientCommand implements Callable<Integ
     private void printGroups(PrintWriter out, List<GroupInfo> groups) {
         List<GroupInfo> shown = all || groups.size() <= MOST_GROUPS ? groups : byUrgency(groups);
         for (GroupInfo group : shown) {
-            out.println("group    " + group.name() + ": backlog " + group.backlog() + ", in flight " + group.inFlight()
-                    + ", oldest unsettled " + Quantities.age(group.oldestUnsettledAge()));
+            out.println("group    " + group.name() + ": backlog " + BacklogText.of(group) + ", in flight "
+                    + group.inFlight() + ", oldest unsettled " + BacklogText.oldest(group));
             if (!group.unpublishedTables().isEmpty()) {
                 out.println("         it gets no changes of " + String.join(", ", group.unpublishedTables())
                         + ": not published under this name; perhaps renamed, partitioned, or a child created later");

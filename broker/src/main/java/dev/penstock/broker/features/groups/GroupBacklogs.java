@@ -4,6 +4,7 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SendOptions;
@@ -39,8 +40,14 @@ final class GroupBacklogs {
      *     their key included
      * @param delayed of these, those whose delay is not over
      * @param first offset of the batch that has the first one, blocked ones excluded
+     * @param isKnown false if too little of the log has been counted, so that the numbers are guesses
      */
-    record Backlog(long events, long delayed, OptionalLong first) {
+    record Backlog(long events, long delayed, OptionalLong first, boolean isKnown) {
+
+        /** Autoscalers stop the last consumer at 0, so an unknown backlog has at least one event that is due. */
+        long shown() {
+            return isKnown ? events : Math.max(events, delayed + 1);
+        }
 
         long due() {
             return events - delayed;
@@ -92,7 +99,8 @@ final class GroupBacklogs {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         GroupFilter filter = filters.of(group).orElse(null);
         if (filter == null) {
-            return new Backlog(stream.end() - group.readPosition(), 0, OptionalLong.of(group.readPosition()));
+            long unread = stream.end() - group.readPosition();
+            return new Backlog(unread, 0, OptionalLong.of(group.readPosition()), unread == 0);
         }
         Counts before = counts.get(group.id());
         Counts count = before != null && before.isOf(group)
@@ -110,7 +118,23 @@ final class GroupBacklogs {
         counts.put(group.id(), count);
         long blocked = group.blocked() == 0 ? 0 : BlockedEventCount.of(log, group, filter, view.blocked(group));
         long events = count.all.events(stream.end());
-        return new Backlog(events + blocked, Math.min(delayed, events), count.all.first());
+        boolean isKnown = count.all.isKnown(stream.end()) || (events > 0 && takesAll(group));
+        return new Backlog(events + blocked, Math.min(delayed, events), count.all.first(), isKnown);
+    }
+
+    /** The backlog of such a group follows from its distance to the end of the stream. */
+    private static boolean takesAll(GroupState group) {
+        EventFilter filter = group.config().filter();
+        return group.config().queue().isEmpty()
+                && (filter.tables().isEmpty() || filter.namesAllTables())
+                && filter.actions().isEmpty()
+                && filter.where().isEmpty();
+    }
+
+    /** Returns the offset from which the group's events have yet to be counted. */
+    long countedTo(GroupState group) {
+        Counts known = counts.get(group.id());
+        return Math.max(group.readPosition(), known != null && known.isOf(group) ? known.all.countedTo() : 0);
     }
 
     /** Returns how long the message at this offset is hidden before its first delivery. */

@@ -46,7 +46,12 @@ public final class GroupCatalog {
 
     /** The figures of a group at the time of a summary. */
     public record Summary(
-            String name, GroupDelivery delivery, long backlog, long inFlight, long oldestUnsettledMillis) {}
+            String name,
+            GroupDelivery delivery,
+            long backlog,
+            boolean isBacklogKnown,
+            long inFlight,
+            long oldestUnsettledMillis) {}
 
     private record Name(int id, String name, String lowerCase, int streamId) {}
 
@@ -187,6 +192,7 @@ public final class GroupCatalog {
                                     one.group().name(),
                                     one.kind().delivery(),
                                     one.backlog(),
+                                    one.isBacklogKnown(),
                                     one.group().leased(),
                                     one.oldestUnsettledMillis())));
             long endNanos = nanoTime.getAsLong();

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 /**
  * @param attributes queue attributes that are stored as they were set
  * @param backlog events that the filter wants and that were never delivered; an estimate far from the stream's end
+ * @param isBacklogKnown if false, the backlog is a guess above 0, and the age is an upper bound
  * @param delayedBacklog of these, those whose delay is not over
  * @param oldestUnsettledMillis age in the log of the oldest event that the group wants and has not acknowledged; 0 if
  *     there is none
@@ -26,6 +27,7 @@ public record GroupDescription(
         ConsumerKind kind,
         long lowWatermark,
         long backlog,
+        boolean isBacklogKnown,
         long delayedBacklog,
         long replayed,
         long oldestUnsettledMillis,

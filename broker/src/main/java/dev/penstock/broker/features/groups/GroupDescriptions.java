@@ -112,8 +112,8 @@ final class GroupDescriptions {
         return backlogs.delayMillis(view, group, offset);
     }
 
-    private static boolean isFarBehind(MachineView view, GroupState group) {
-        return view.stream(group.streamId()).orElseThrow().end() - group.readPosition() > FAR_BEHIND_EVENTS;
+    private boolean isFarBehind(MachineView view, GroupState group) {
+        return view.stream(group.streamId()).orElseThrow().end() - backlogs.countedTo(group) > FAR_BEHIND_EVENTS;
     }
 
     /** @param ages by stream and offset, for one response: many groups wait at the same event, and its age takes a read of its batch */
@@ -122,8 +122,9 @@ final class GroupDescriptions {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         long lowWatermark = view.lowWatermark(group);
         long replayed = view.replays().unsettled(group);
-        OptionalLong oldest =
-                group.unsettledRows() + group.blocked() > replayed ? OptionalLong.of(lowWatermark) : backlog.first();
+        OptionalLong oldest = group.unsettledRows() + group.blocked() > replayed
+                ? OptionalLong.of(lowWatermark)
+                : earliestWaiting(group, backlog);
         return new GroupDescription(
                 view.appliedIndex(),
                 group,
@@ -132,7 +133,8 @@ final class GroupDescriptions {
                 stream.numbering(),
                 ConsumerKind.of(view, group),
                 lowWatermark,
-                backlog.events(),
+                backlog.shown(),
+                backlog.isKnown(),
                 backlog.delayed(),
                 replayed,
                 oldest.isEmpty()
@@ -146,6 +148,13 @@ final class GroupDescriptions {
                         : view.deadLetters().kept(group, 0, 1).stream()
                                 .mapToLong(DeadLetter::deadLetteredWallMillis)
                                 .findFirst());
+    }
+
+    /** An unknown age must not be too low, because clients delete the ids of handled events by it. */
+    private static OptionalLong earliestWaiting(GroupState group, GroupBacklogs.Backlog backlog) {
+        return backlog.isKnown() || backlog.first().isPresent()
+                ? backlog.first()
+                : OptionalLong.of(group.readPosition());
     }
 
     private long ageMillis(MachineView view, StreamState stream, long offset) {

@@ -119,6 +119,15 @@ final class WantedEvents {
         return events + uncounted(end);
     }
 
+    /** Whether what is not counted yet can add a tenth at most. */
+    boolean isKnown(long end) {
+        return uncounted(end) <= events / 10;
+    }
+
+    long countedTo() {
+        return to;
+    }
+
     private long uncounted(long end) {
         return Math.max(0, Math.min(end, filter.endOffset()) - to);
     }

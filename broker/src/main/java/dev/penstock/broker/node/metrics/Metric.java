@@ -155,6 +155,11 @@ enum Metric {
             Type.GAUGE,
             "Events that the filter selects and that were never delivered; an estimate if they are many.",
             "group"),
+    GROUP_BACKLOG_UNKNOWN(
+            "penstock_group_backlog_unknown",
+            Type.GAUGE,
+            "1 while too little of the stream has been counted. The backlog is then a guess of at least 1, and the age of the oldest message is an upper bound.",
+            "group"),
     GROUP_FINISHED(
             "penstock_group_finished",
             Type.GAUGE,

@@ -436,6 +436,12 @@ public final class NodeMetrics implements AutoCloseable {
                 .limit(MAX_GROUPS)
                 .toList();
         rows(Metric.GROUP_BACKLOG, "group", shown, Samples.Group::name, Samples.Group::backlog);
+        rows(
+                Metric.GROUP_BACKLOG_UNKNOWN,
+                "group",
+                shown,
+                Samples.Group::name,
+                group -> group.isBacklogKnown() ? 0 : 1);
         rows(Metric.GROUP_IN_FLIGHT, "group", shown, Samples.Group::name, Samples.Group::inFlight);
         rows(Metric.GROUP_DELAYED, "group", shown, Samples.Group::name, Samples.Group::delayed);
         rows(Metric.GROUP_READY, "group", shown, Samples.Group::name, Samples.Group::ready);

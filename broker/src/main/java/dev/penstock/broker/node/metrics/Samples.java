@@ -93,7 +93,8 @@ public record Samples(
             long exhausted,
             long deadLetters,
             long missing,
-            boolean finished) {}
+            boolean finished,
+            boolean isBacklogKnown) {}
 
     /**
      * @param refusals since start, by limit

@@ -145,6 +145,29 @@ class GroupBacklogsTest {
     }
 
     @Test
+    void shouldShowNoBacklogAsEmptyOrKnownBeforeItIsCounted() {
+        create("customers", "", "public.customers");
+        create("nothing", "", "public.others");
+        create("all", "");
+        for (int i = 0; i < 5; i++) {
+            events.insert(Events.ORDERS, 10);
+        }
+        events.insert(Events.CUSTOMERS, 7);
+        GroupBacklogs backlogs = new GroupBacklogs(new BatchCache(0), () -> 0);
+
+        assertThat(counted(backlogs, "customers", 0))
+                .returns(false, Backlog::isKnown)
+                .returns(1L, Backlog::shown);
+        assertThat(counted(backlogs, "all", 0)).returns(true, Backlog::isKnown).returns(57L, Backlog::shown);
+        assertThat(counted(backlogs, "customers", WITHOUT_LIMIT))
+                .returns(true, Backlog::isKnown)
+                .returns(7L, Backlog::shown);
+        assertThat(counted(backlogs, "nothing", WITHOUT_LIMIT))
+                .returns(true, Backlog::isKnown)
+                .returns(0L, Backlog::shown);
+    }
+
+    @Test
     void shouldEstimateWhatThereWasNoTimeToCount() {
         // given: one of four events is wanted
         create("customers", "", "public.customers");

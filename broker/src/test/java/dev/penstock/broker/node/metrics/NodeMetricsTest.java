@@ -141,7 +141,7 @@ class NodeMetricsTest {
         sources.add(new Samples.Source("main", true, false, 10, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
         metrics.watchWorkers(() -> List.of(new Worker.Lag(new Worker(Worker.Kind.SOURCE, "main"), 500)));
         streams.add(new Samples.Stream("main", 9, 100, 3, 12));
-        groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9, true));
+        groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9, true, true));
         metrics.countWith(
                 () -> Activities.Counts.NONE, () -> Map.of(new TableEvents.Table("main", "public.orders"), 1L));
         metrics.watchDocuments(
@@ -179,8 +179,8 @@ class NodeMetricsTest {
         Latencies latencies = new Latencies();
         List.of(-5L, 10_000L, 10_001L, 200_000_000_000L).forEach(latencies::add);
         MessageCounts counts = new MessageCounts(7, 4, 2, 1, latencies);
-        groups.add(new Samples.Group("a", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false));
-        groups.add(new Samples.Group("idle", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false));
+        groups.add(new Samples.Group("a", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, true));
+        groups.add(new Samples.Group("idle", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, true));
 
         metrics.countWith(
                 () -> new Activities.Counts(counts.plus(counts), Map.of("a", counts)),
@@ -255,7 +255,7 @@ class NodeMetricsTest {
     @Test
     void shouldForgetAGroupThatIsGone() {
         // given
-        groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9, true));
+        groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9, true, true));
         assertThat(lines())
                 .contains(
                         "penstock_group_backlog_events{group=\"workers\"} 12.0",
@@ -279,7 +279,7 @@ class NodeMetricsTest {
     void shouldShowOnlySoManyGroupsAndTheLargestBacklogs() {
         // given
         for (int i = 0; i < NodeMetrics.MAX_GROUPS + 50; i++) {
-            groups.add(new Samples.Group("g" + i, i, 0, 0, 0, 0, 0, 0, 0, 0, 0, false));
+            groups.add(new Samples.Group("g" + i, i, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, true));
         }
 
         // when

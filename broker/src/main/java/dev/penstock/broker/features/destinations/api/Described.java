@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 record Described(
         StoredSink sink,
         long backlog,
+        boolean isBacklogKnown,
         SinkStatus status,
         SinkDestinations.Opened settings,
         List<Warning> warnings,
@@ -76,6 +77,12 @@ record Described(
             @Safe String stream,
             @Safe GroupConfig.Ordering ordering,
             @Safe long backlog,
+
+            @Safe
+            @Doc(
+                    "True while too little of the stream has been counted, and otherwise not present. `backlog` is then a guess of at least 1.")
+            Optional<Boolean> backlogUnknown,
+
             @Safe long inFlight,
 
             @Safe @Doc("The events that wait for their next attempt.")
@@ -205,7 +212,8 @@ record Described(
                 time(status.pausedUntilWallMillis()),
                 sink.stream(),
                 group.config().ordering(),
-                backlog - held,
+                isBacklogKnown ? backlog - held : Math.max(1, backlog - held),
+                isBacklogKnown ? Optional.empty() : Optional.of(true),
                 group.leased(),
                 group.delayed() + held,
                 group.deadLetters(),

@@ -383,6 +383,7 @@ public record SinkApi(
         return new Described(
                 sink,
                 group.backlog(),
+                group.isBacklogKnown(),
                 sinks.status(stored),
                 service.destinations().open(sink, SettingValues.NONE),
                 warnings,

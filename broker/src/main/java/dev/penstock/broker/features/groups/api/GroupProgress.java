@@ -39,6 +39,11 @@ record GroupProgress(
         @Safe @Doc("The events for the group that were never delivered. It is an estimate if there are many.")
         long backlog,
 
+        @Safe
+        @Doc(
+                "True while too little of the stream has been counted, and otherwise not present. `backlog` is then a guess of at least 1, and `oldest_unsettled_age` is an upper bound.")
+        Optional<Boolean> backlogUnknown,
+
         @Safe @Doc("The messages that are leased.") long inFlight,
 
         @Safe @Doc("The messages that were released with a delay.")
@@ -127,6 +132,7 @@ record GroupProgress(
                 described.numbering().shown(Math.min(described.lowWatermark(), end)),
                 described.numbering().shown(Math.min(group.readPosition(), end)),
                 described.backlog(),
+                described.isBacklogKnown() ? Optional.empty() : Optional.of(true),
                 group.leased(),
                 group.delayed(),
                 group.ready(),

@@ -42,6 +42,7 @@ record Reading(
                     messagesSince(before, group.name()),
                     seconds,
                     group.backlog(),
+                    group.isBacklogKnown(),
                     group.inFlight(),
                     group.oldestUnsettledMillis());
             if (!figures.equals(Figures.IDLE) || watched.contains(group.name())) {
@@ -52,6 +53,7 @@ record Reading(
                 messages.all().since(before.messages.all()),
                 seconds,
                 groups.stream().mapToLong(Summary::backlog).sum(),
+                groups.stream().allMatch(Summary::isBacklogKnown),
                 groups.stream().mapToLong(Summary::inFlight).sum(),
                 groups.stream().mapToLong(Summary::oldestUnsettledMillis).max().orElse(0));
         boolean fits = active.size() <= MAX_GROUPS;
@@ -88,7 +90,12 @@ record Reading(
     }
 
     private static Figures figures(
-            MessageCounts counts, float seconds, long backlog, long inFlight, long oldestMillis) {
+            MessageCounts counts,
+            float seconds,
+            long backlog,
+            boolean isBacklogKnown,
+            long inFlight,
+            long oldestMillis) {
         return new Figures(
                 counts.delivered() / seconds,
                 counts.acknowledged() / seconds,
@@ -96,7 +103,7 @@ record Reading(
                 counts.dead() / seconds,
                 backlog,
                 inFlight,
-                oldestMillis / 1e3f,
+                isBacklogKnown ? oldestMillis / 1e3f : Float.NaN,
                 (float) counts.latencies().quantileSeconds(0.5),
                 (float) counts.latencies().quantileSeconds(0.99));
     }

@@ -38,6 +38,11 @@ public record Sample(
             float latencyP99Seconds) {
 
         static final Figures IDLE = new Figures(0, 0, 0, 0, 0, 0, 0, Float.NaN, Float.NaN);
+
+        /** The backlog is unknown together with the age of the oldest message. */
+        public double knownBacklog() {
+            return Float.isNaN(oldestUnsettledSeconds) ? Double.NaN : backlog;
+        }
     }
 
     /** The amounts of WAL are -1 if they are unknown. */
