@@ -19,7 +19,6 @@ import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
@@ -33,7 +32,6 @@ import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /**
  * Traces one event: its position at the source and in the log, and its state in each group. On a ready leader only;
@@ -341,12 +339,8 @@ public final class EventTrace {
 
         private Optional<InGroup> blocked() {
             Collection<BlockedKey> all = log.waitingKeys(group, view.blocked(group));
-            long[] keys = log.order(offset).map(KeyOrder::waitingKeys).orElse(new long[0]);
-            WaitingReasons reasons = new WaitingReasons(view, group, log, all);
-            return all.stream()
-                    .filter(blocked ->
-                            blocked.offset() <= offset && LongStream.of(keys).anyMatch(key -> key == blocked.key()))
-                    .map(reasons::of)
+            return new WaitingReasons(view, group, log, all)
+                    .ofEvent(offset)
                     .filter(reason -> offset < group.readPosition() || reason.why() != BlockedReason.NOTHING)
                     .findFirst()
                     .map(reason -> new InGroup(

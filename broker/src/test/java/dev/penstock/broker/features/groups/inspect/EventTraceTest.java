@@ -122,6 +122,20 @@ class EventTraceTest {
     }
 
     @Test
+    void shouldShowTheEventsOfABlockedTableAsParked() throws Exception {
+        create("g", Ordering.KEY, 0, "");
+        events.append(Action.UPDATE, 1, 0);
+        events.append(Action.TRUNCATE, 0, 0);
+        events.append(Action.UPDATE, 2, 0);
+
+        assertThat(receive("g", 10)).hasSize(1);
+
+        assertThat(standing("g", 1)).isEqualTo(Standing.PARKED);
+        assertThat(standing("g", 2)).isEqualTo(Standing.PARKED);
+        assertThat(inGroup("g", 2).why()).hasValue(BlockedReason.TRUNCATE);
+    }
+
+    @Test
     void shouldRefuseWhatIsNoEventOfTheStream() {
         events.append(Action.UPDATE, 1, 0);
         String other = Ulid.text(EventId.of(1, 1, 0));
