@@ -84,10 +84,10 @@ final class DeathLedger {
         deadLetters.doneLate(lease);
     }
 
-    /** By late acks alone, and only where the receipts are good for that. */
+    /** By late acks alone. */
     void dropped(DeadLetterCommand.DropDeadLetters drop) {
         for (long deadLetter : drop.deadLetters()) {
-            if (!deadLetters.isDoneLate(deadLetter) || group.isOrdered()) {
+            if (!deadLetters.isDoneLate(deadLetter)) {
                 throw new AssertionError(
                         "dead letter " + deadLetter + " of group " + group.name + " is dropped, but nobody did it");
             }

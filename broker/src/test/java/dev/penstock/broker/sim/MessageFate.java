@@ -83,7 +83,6 @@ final class MessageFate {
         return leaseIndex == lease.leaseIndex() && leaseOrdinal == lease.leaseOrdinal();
     }
 
-    /** The law of ordered groups: a receipt is void at its deadline. */
     boolean isHeldBy(LeaseRef lease, long clockMillis) {
         return isNewest(lease) && isHeld(clockMillis);
     }

@@ -52,6 +52,7 @@ public sealed interface Command
                 Command.GrantAttempt,
                 Command.RepeatAttempt,
                 Command.Ack,
+                Command.AckAfterLease,
                 Command.Nack,
                 Command.NackWithError,
                 Command.Discard,
@@ -301,14 +302,22 @@ public sealed interface Command
 
     /**
      * Acknowledges messages. Unordered groups accept any authentic lease of the generation, also one that has ended.
+     * Ordered groups need the newest one.
      * Repeated: success, also for a message that became a dead letter: {@link DeadLetterCommand.DropDeadLetters} then follows before the
      * client gets a response.
      */
     record Ack(int groupId, long generation, List<LeaseRef> leases) implements Command {}
 
     /**
+     * Acknowledges messages by any authentic lease of the generation, as a standard SQS queue does, and keeps the order. A message with a
+     * running lease is settled when that lease ends in any way. One that still has to follow an earlier message stays as it is.
+     * Repeated: success.
+     */
+    record AckAfterLease(int groupId, long generation, List<LeaseRef> leases) implements Command {}
+
+    /**
      * Releases messages, at once (0) or after a delay. Needs the newest lease.
-     * Repeated: refused, because the lease has ended.
+     * Repeated: starts the delay again.
      */
     record Nack(int groupId, long generation, List<LeaseRef> leases, long delayMillis) implements Command {}
 

@@ -168,6 +168,12 @@ public enum CommandType {
             Command.Ack.class,
             (out, c) -> LeaseCodec.write(out, c.groupId(), c.generation(), c.leases()),
             in -> LeaseCodec.read(in, Command.Ack::new)),
+    ACK_AFTER_LEASE(
+            103,
+            Feature.SOURCE_DEFINITIONS,
+            Command.AckAfterLease.class,
+            (out, c) -> LeaseCodec.write(out, c.groupId(), c.generation(), c.leases()),
+            in -> LeaseCodec.read(in, Command.AckAfterLease::new)),
     NACK(34, Command.Nack.class, LeaseCodec::writeNack, LeaseCodec::readNack),
     NACK_WITH_ERROR(
             69,

@@ -108,7 +108,7 @@ public sealed interface Reply {
 
     enum ItemResult {
         OK,
-        /** Not the newest lease, or expired (ordered groups), or of another generation. */
+        /** Not the newest lease, or one that is too late for the order of its group, or of another generation. */
         LEASE_LOST,
         /** Nack or extend of an acknowledged message. */
         SETTLED

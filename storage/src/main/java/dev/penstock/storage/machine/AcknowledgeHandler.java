@@ -13,6 +13,7 @@ import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import dev.penstock.storage.table.LeasedRangeTable;
+import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
 import java.util.Arrays;
 import java.util.List;
@@ -21,10 +22,10 @@ import java.util.List;
  * Applies ack, nack, reject, extend, release, retry later and discard. Results are per lease, so a command is refused as a whole only if its group is
  * gone. Touches at most six rows per lease. All but an ack also split the range of the message, if it is in one.
  *
- * <p>A lease of another generation, or of a message not yet delivered, is lost. Unordered groups: any lease
- * acknowledges, also an older one; nack and extend need the newest. Ordered groups: only the newest lease counts, and
- * only before its deadline by this entry's stamp, whether or not an Expire came before. In an unordered group an
- * exhausted message can still be acknowledged, but not released or extended.
+ * <p>A lease of another generation, or of a message not yet delivered, is lost. Nack and extend need the newest lease, also one
+ * that has ended. So does an ack in an ordered group, and in an unordered one any lease acknowledges. An ordered group
+ * takes a lease that has ended only as {@link LateReceipts} allows. An exhausted message can still be acknowledged,
+ * but not released or extended.
  */
 final class AcknowledgeHandler {
 
@@ -32,12 +33,19 @@ final class AcknowledgeHandler {
     private final UnsettledMessages messages;
     private final LeasedRanges ranges;
     private final OpenAttempts attempts;
+    private final LateReceipts late;
 
-    AcknowledgeHandler(MachineState state, UnsettledMessages messages, LeasedRanges ranges, OpenAttempts attempts) {
+    AcknowledgeHandler(
+            MachineState state,
+            UnsettledMessages messages,
+            LeasedRanges ranges,
+            OpenAttempts attempts,
+            LateReceipts late) {
         this.state = state;
         this.messages = messages;
         this.ranges = ranges;
         this.attempts = attempts;
+        this.late = late;
     }
 
     @FunctionalInterface
@@ -47,7 +55,28 @@ final class AcknowledgeHandler {
 
     Reply ack(ApplyContext entry, Command.Ack c) {
         answered(entry, c.groupId(), c.generation(), c.leases());
-        return each(entry, c.groupId(), c.generation(), c.leases(), /* isAck= */ true, this::ackOne);
+        return each(entry, c.groupId(), c.generation(), c.leases(), ItemResult.OK, /* inRanges= */ true, this::ackOne);
+    }
+
+    Reply ackAfterLease(ApplyContext entry, Command.AckAfterLease c) {
+        return each(
+                entry,
+                c.groupId(),
+                c.generation(),
+                c.leases(),
+                ItemResult.OK,
+                /* inRanges= */ false,
+                (e, group, row, lease) -> {
+                    if (!isLeaseOf(group, row.message(), lease)) {
+                        return ItemResult.LEASE_LOST;
+                    }
+                    if (LateReceipts.isRunning(e, row.message())) {
+                        UnsettledTable.markDone(e.tx, group.id, group.generation, row);
+                    } else if (!group.ordered() || late.isInTurn(e, group, row.message())) {
+                        messages.settle(e, group, row);
+                    }
+                    return ItemResult.OK;
+                });
     }
 
     Reply nack(ApplyContext entry, Command.Nack c) {
@@ -164,11 +193,21 @@ final class AcknowledgeHandler {
     }
 
     private Reply each(ApplyContext entry, int groupId, long generation, List<LeaseRef> leases, Item item) {
-        return each(entry, groupId, generation, leases, /* isAck= */ false, item);
+        return each(entry, groupId, generation, leases, ItemResult.SETTLED, /* inRanges= */ false, item);
     }
 
+    /**
+     * @param settled the result for a message that is gone
+     * @param inRanges whether to acknowledge messages in their ranges first
+     */
     private Reply each(
-            ApplyContext entry, int groupId, long generation, List<LeaseRef> leases, boolean isAck, Item item) {
+            ApplyContext entry,
+            int groupId,
+            long generation,
+            List<LeaseRef> leases,
+            ItemResult settled,
+            boolean inRanges,
+            Item item) {
         Group group = state.group(groupId);
         if (group == null) {
             return Refusal.unknownGroup(groupId);
@@ -180,10 +219,9 @@ final class AcknowledgeHandler {
             return new Reply.LeasesChanged(results, gone);
         }
         boolean wasFull = group.leased >= GrantHandler.IN_FLIGHT_LIMIT;
-        if (isAck && group.mayHaveRanges()) {
+        if (inRanges && group.mayHaveRanges()) {
             ackInRanges(entry, group, leases, results);
         }
-        ItemResult settled = isAck ? ItemResult.OK : ItemResult.SETTLED;
         for (int i = 0; i < results.length; i++) {
             if (results[i] != null) {
                 continue;
@@ -217,6 +255,10 @@ final class AcknowledgeHandler {
                 long bit = LeasedRange.bitOf(lease.offset());
                 UnsettledMessage message = block.message(lease.offset());
                 if (message == null || (acknowledged & bit) != 0) {
+                    continue;
+                }
+                if (group.ordered() && late.areAccepted() && !LateReceipts.isRunning(entry, message)) {
+                    // Whether it is in turn depends on the leases before it in this command.
                     continue;
                 }
                 if (mayAcknowledge(entry, group, message, lease)) {
@@ -262,9 +304,10 @@ final class AcknowledgeHandler {
     }
 
     private ItemResult extendOne(ApplyContext entry, Group group, Stored row, LeaseRef lease, Command.Extend c) {
-        boolean anyLease = c.lenient() && !group.ordered();
-        boolean good =
-                anyLease ? isLeaseOf(group, row.message(), lease) : mayRelease(entry, group, row.message(), lease);
+        boolean anyLease = c.lenient() && (!group.ordered() || late.areAccepted());
+        boolean good = anyLease
+                ? isLeaseOf(group, row.message(), lease) && keepsOrder(entry, group, row.message())
+                : mayRelease(entry, group, row.message(), lease);
         // Extending an ended lease takes a place in flight again.
         boolean takesPlace = row.message().state() != State.LEASED && c.visibilityMillis() > 0;
         if (!good || (takesPlace && group.leased >= GrantHandler.IN_FLIGHT_LIMIT)) {
@@ -292,12 +335,18 @@ final class AcknowledgeHandler {
         return ItemResult.OK;
     }
 
-    private static boolean mayAcknowledge(ApplyContext entry, Group group, UnsettledMessage message, LeaseRef lease) {
-        return group.ordered() ? isRunningLease(entry, message, lease) : isLeaseOf(group, message, lease);
+    private boolean mayAcknowledge(ApplyContext entry, Group group, UnsettledMessage message, LeaseRef lease) {
+        return group.ordered() ? mayRelease(entry, group, message, lease) : isLeaseOf(group, message, lease);
     }
 
-    private static boolean mayRelease(ApplyContext entry, Group group, UnsettledMessage message, LeaseRef lease) {
-        return group.ordered() ? isRunningLease(entry, message, lease) : isNewest(message, lease);
+    private boolean mayRelease(ApplyContext entry, Group group, UnsettledMessage message, LeaseRef lease) {
+        return isNewest(message, lease) && keepsOrder(entry, group, message);
+    }
+
+    private boolean keepsOrder(ApplyContext entry, Group group, UnsettledMessage message) {
+        return !group.ordered()
+                || LateReceipts.isRunning(entry, message)
+                || (late.areAccepted() && late.isInTurn(entry, group, message));
     }
 
     private static boolean isNewest(UnsettledMessage message, LeaseRef lease) {
@@ -306,10 +355,6 @@ final class AcknowledgeHandler {
 
     private static boolean isHeld(UnsettledMessage message, LeaseRef lease) {
         return isNewest(message, lease) && message.state() == State.LEASED;
-    }
-
-    private static boolean isRunningLease(ApplyContext entry, UnsettledMessage message, LeaseRef lease) {
-        return isHeld(message, lease) && entry.clockMillis < message.dueMillis();
     }
 
     /**

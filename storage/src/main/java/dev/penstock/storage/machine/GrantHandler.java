@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Leases messages as the leader planned. Checks everything before it changes anything: a stale plan is refused as a
  * whole. Trusts the planner, under its plan version only, for the offsets skipped in [previousReadPosition,
- * newReadPosition). Touches at most five rows per message, {@link #MAX_GRANT} messages.
+ * newReadPosition). Touches at most five rows per message, and one more for each key of a retry, {@link #MAX_GRANT} messages.
  */
 final class GrantHandler {
 
@@ -45,11 +45,13 @@ final class GrantHandler {
     private final MachineState state;
     private final UnsettledMessages messages;
     private final LeasedRanges ranges;
+    private final LateReceipts late;
 
-    GrantHandler(MachineState state, UnsettledMessages messages, LeasedRanges ranges) {
+    GrantHandler(MachineState state, UnsettledMessages messages, LeasedRanges ranges, LateReceipts late) {
         this.state = state;
         this.messages = messages;
         this.ranges = ranges;
+        this.late = late;
     }
 
     Reply grant(ApplyContext entry, Command.Grant c) {
@@ -99,6 +101,7 @@ final class GrantHandler {
             if (blocked >= 0) {
                 return notAvailable(group, blocked);
             }
+            late.voidFollowers(entry, group, retries, c.retries());
         }
         return handOut(entry, group, c, out);
     }

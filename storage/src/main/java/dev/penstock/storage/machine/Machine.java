@@ -114,9 +114,10 @@ public final class Machine {
         groups = new GroupHandler(state);
         updates = new UpdateHandler(state);
         parts = new PartsHandler(groups, updates);
-        grants = new GrantHandler(state, messages, ranges);
+        LateReceipts late = new LateReceipts(state, messages, ranges);
+        grants = new GrantHandler(state, messages, ranges, late);
         attempts = new AttemptHandler(state, messages, grants, openAttempts, new RecentAttempts(messages, recent));
-        acknowledges = new AcknowledgeHandler(state, messages, ranges, openAttempts);
+        acknowledges = new AcknowledgeHandler(state, messages, ranges, openAttempts, late);
         expiry = new ExpiryHandler(state, messages, ranges, dueTimes);
         deadLetters = new DeadLetterHandler(state, messages, stored);
         moves = new MoveHandler(state, deadLetters);
@@ -290,6 +291,7 @@ public final class Machine {
             case GRANT_ATTEMPT -> attempts.grant(entry, (Command.GrantAttempt) command);
             case REPEAT_ATTEMPT -> attempts.repeat(entry, (Command.RepeatAttempt) command);
             case ACK -> acknowledges.ack(entry, (Command.Ack) command);
+            case ACK_AFTER_LEASE -> acknowledges.ackAfterLease(entry, (Command.AckAfterLease) command);
             case NACK -> acknowledges.nack(entry, (Command.Nack) command);
             case NACK_WITH_ERROR -> acknowledges.nack(entry, (Command.NackWithError) command);
             case REJECT -> acknowledges.reject(entry, (DeadLetterCommand.Reject) command);

@@ -99,6 +99,18 @@ final class UnsettledMessages {
         UnsettledKeyTable.insert(entry.tx, group.id, group.generation, next);
     }
 
+    /** Gives a message a lease that nobody holds. Its state stays. */
+    void voidLease(ApplyContext entry, Group group, Stored prior) {
+        UnsettledMessage was = prior.message();
+        LeaseRef nobodys = new LeaseRef(was.offset(), entry.index, entry.takeOrdinals(1));
+        UnsettledMessage next = with(was, nobodys, was.deliveries(), was.lastDeliveredWallMillis());
+        UnsettledTable.update(entry.tx, group.id, group.generation, prior, next);
+        attempts.leaseChanged(was.lease().leaseIndex(), was.lease().leaseOrdinal());
+        if (isReplayed(next)) {
+            group.replayed.put(next);
+        }
+    }
+
     /** Blocks a key, moves its offset, or unblocks it. */
     void block(ApplyContext entry, Group group, BlockedKey block) {
         BlockedKey prior = group.blocked.get(block.key());
@@ -121,10 +133,12 @@ final class UnsettledMessages {
 
     /**
      * Replaces a message's row. A message whose event was trimmed during its lease cannot be delivered again: released,
-     * it is {@linkplain #retire retired}. Neither can one whose replay has ended.
+     * it is {@linkplain #retire retired}. Neither can one whose replay has ended, or one that is done.
      */
     void replace(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
-        if (next.state() != State.LEASED && next.offset() < state.earliest(group)) {
+        if (next.state() != State.LEASED && prior.isDone()) {
+            settle(entry, group, prior);
+        } else if (next.state() != State.LEASED && next.offset() < state.earliest(group)) {
             retire(entry, group, prior, next);
         } else if (next.state() != State.LEASED && isReplayed(next) && !group.isReplaying()) {
             settle(entry, group, prior);
@@ -146,7 +160,9 @@ final class UnsettledMessages {
      * @param next message as it would wait for its next delivery
      */
     void failDelivery(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
-        if (group.isLastDelivery(next.deliveries())) {
+        if (prior.isDone()) {
+            settle(entry, group, prior);
+        } else if (group.isLastDelivery(next.deliveries())) {
             exhaust(entry, group, prior, next, DeadLetter.MAX_DELIVERIES);
         } else if (isTooOldToRetry(entry, group, next.offset())) {
             retire(entry, group, prior, next);
@@ -204,7 +220,7 @@ final class UnsettledMessages {
     }
 
     private void exhaust(ApplyContext entry, Group group, Stored prior, UnsettledMessage next, String reason) {
-        if (RedrivenOffset.isRedriven(next.offset())) {
+        if (RedrivenOffset.isRedriven(next.offset()) && !prior.isDone()) {
             takeOut(entry, group, prior);
             moveToDeadLetters(entry, group, deadLetters.takeExhausted(entry, group, next, reason));
         } else {
@@ -222,7 +238,7 @@ final class UnsettledMessages {
         Stored row = putError(entry, group, leased, error);
         UnsettledMessage next =
                 with(uncounted(entry, row.message()), State.DELAYED, inDelayTime(entry.after(delayMillis)));
-        if (isTooOldToRetry(entry, group, next.offset())) {
+        if (!row.isDone() && isTooOldToRetry(entry, group, next.offset())) {
             retire(entry, group, row, next);
         } else {
             replace(entry, group, row, next);

@@ -125,6 +125,12 @@ public final class ReplayWindow {
         return false;
     }
 
+    /** Returns the offset of the first message of the key above the given offset. */
+    public @Nullable Long after(long key, long offset) {
+        Line line = byKey.get(key);
+        return line == null ? null : line.offsets.higher(offset);
+    }
+
     private static @Nullable Long before(@Nullable Line line, UnsettledMessage message) {
         return line == null ? null : line.offsets.lower(message.offset());
     }

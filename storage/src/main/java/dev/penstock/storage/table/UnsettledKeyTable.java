@@ -3,6 +3,7 @@ package dev.penstock.storage.table;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
+import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.UnsettledMessage;
 
@@ -33,6 +34,17 @@ public final class UnsettledKeyTable {
     /** Key range of the key's messages in [from, to). */
     public static KeyRange range(int groupId, long generation, long keyHash, long from, long to) {
         return new KeyRange(key(groupId, generation, keyHash, from), key(groupId, generation, keyHash, to));
+    }
+
+    /** Returns the highest offset of the key's messages in [from, to), or -1. */
+    public static long last(KeyReader reader, int groupId, long generation, long keyHash, long from, long to) {
+        KeyReader.Row row = to <= from
+                ? null
+                : reader.floor(
+                        ColumnFamily.STATE,
+                        key(groupId, generation, keyHash, to - 1),
+                        key(groupId, generation, keyHash, from));
+        return row == null ? -1 : RowKey.longAt(row.key(), OFFSET_AT);
     }
 
     public static long keyHashAt(Cursor cursor) {

@@ -33,9 +33,14 @@ public final class UnsettledTable {
             return (value[FLAGS_AT] & HAS_EXPIRED) != 0;
         }
 
+        /** Whether an earlier receiver has acknowledged the message during its present lease. */
+        public boolean isDone() {
+            return (value[FLAGS_AT] & IS_DONE) != 0;
+        }
+
         /** Returns the flags that are no part of the message, and stay when it changes. */
         private int marks() {
-            return value[FLAGS_AT] & (HAS_ERROR | HAS_EXPIRED);
+            return value[FLAGS_AT] & (HAS_ERROR | HAS_EXPIRED | IS_DONE);
         }
     }
 
@@ -54,8 +59,8 @@ public final class UnsettledTable {
     private static final int HAS_THIRD_KEY = 32;
     private static final int HAS_EXPIRED = 64;
 
-    private static final int ALL_FLAGS =
-            HAS_KEY | HAS_OLD_KEY | HAS_SUBJECT | HAS_LAST_DELIVERY | HAS_ERROR | HAS_THIRD_KEY | HAS_EXPIRED;
+    /** The last free flag. A further one needs a new version of the row. */
+    private static final int IS_DONE = 128;
 
     private UnsettledTable() {}
 
@@ -116,6 +121,11 @@ public final class UnsettledTable {
         return mark(tx, groupId, generation, prior, HAS_EXPIRED);
     }
 
+    /** Notes that the message is to be settled when its lease ends. */
+    public static void markDone(Transaction tx, int groupId, long generation, Stored prior) {
+        mark(tx, groupId, generation, prior, IS_DONE);
+    }
+
     private static Stored mark(Transaction tx, int groupId, long generation, Stored prior, int flag) {
         UnsettledMessage message = prior.message();
         Stored flagged = new Stored(message, encode(message, prior.marks() | flag));
@@ -170,9 +180,7 @@ public final class UnsettledTable {
             throw new UnknownFormatException("state of an unsettled message", state, "1 to 4");
         }
         int flags = in.u8();
-        if ((flags & ~ALL_FLAGS) != 0) {
-            throw new UnknownFormatException("flag set of an unsettled message", flags, "bits 0 to 6");
-        }
+
         long leaseIndex = in.varint();
         int leaseOrdinal = in.bounded("a lease ordinal", Integer.MAX_VALUE);
         long dueMillis = in.varint();

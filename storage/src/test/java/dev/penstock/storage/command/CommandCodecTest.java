@@ -43,6 +43,7 @@ class CommandCodecTest {
                     GoldenCommands.ofOmissions(),
                     GoldenCommands.ofNewSources(),
                     GoldenCommands.ofDefinitions(),
+                    GoldenCommands.ofLateReceipts(),
                     GoldenCommands.ofOrder(),
                     GoldenCommands.ofClocks(),
                     GoldenCommands.ofSinkRecords(),

@@ -77,6 +77,11 @@ class GoldenCommandTest {
     }
 
     @Test
+    void shouldWriteAndReadAnAckAfterTheLeaseByteForByte() {
+        check("commands-late-receipts-v1.txt", GoldenCommands.ofLateReceipts(), List.of(new Command.Mark()));
+    }
+
+    @Test
     void shouldWriteAndReadTheOrderingOfAGroupByteForByte() {
         check("commands-order-v1.txt", GoldenCommands.ofOrder(), List.of(new Command.Mark()));
     }

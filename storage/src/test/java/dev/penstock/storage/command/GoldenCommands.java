@@ -312,6 +312,11 @@ public final class GoldenCommands {
         return List.of(new Command.RecordClocks(70_000, new TreeMap<>(Map.of("n1", 1_700_000_000_000L, "n2", -5L))));
     }
 
+    /** The command of feature level 12 for the older receipts of a standard queue. */
+    public static List<Command> ofLateReceipts() {
+        return List.of(new Command.AckAfterLease(4, 1234, List.of(new LeaseRef(7, 1240, 2))));
+    }
+
     /** The command of feature level 12 that orders a group. */
     public static List<Command> ofOrder() {
         return List.of(new GroupCommand.OrderGroup(

@@ -90,7 +90,7 @@ final class CommandGenerator {
         } else if (dice < 504) {
             return leases.anyGrant(anyGroup());
         } else if (dice < 728) {
-            return dice < 720 ? leases.ack() : leases.discard(anyGroup());
+            return dice < 705 ? leases.ack() : dice < 720 ? leases.ackAfterLease() : leases.discard(anyGroup());
         } else if (dice < 740) {
             return leases.repeat();
         } else if (dice < 746) {

@@ -107,7 +107,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void shouldLetALateAckSettleAnExhaustedMessageOfAnUnorderedGroupOnly() {
+    void shouldLetALateAckSettleAnExhaustedMessageOfAnUnorderedGroupOnlyBelowLevel12() {
         List<LeaseRef> unordered = leased("g", Ordering.NONE, 1, 1);
         List<LeaseRef> ordered = leased("k", Ordering.KEY, 1, 1, KEY, 0);
         f.nack("g", unordered, 0);

@@ -68,6 +68,11 @@ final class LeaseCommands {
         return new Command.Ack(held.group, generationOf(held), someLeases(held));
     }
 
+    Command ackAfterLease() {
+        Held held = anyHeld();
+        return new Command.AckAfterLease(held.group, generationOf(held), someLeases(held));
+    }
+
     Command nack(long delayMillis) {
         Held held = anyHeld();
         Command.Nack nack = new Command.Nack(held.group, generationOf(held), someLeases(held), delayMillis);

@@ -255,7 +255,7 @@ class LeasesTest {
     }
 
     @Test
-    void shouldVoidAnOrderedLeaseAtItsDeadlineByStamp() {
+    void shouldVoidAnOrderedLeaseAtItsDeadlineByStampBelowLevel12() {
         withEvents(10, Ordering.KEY);
         List<LeaseRef> two = f.grant("g", 2, 100, RED, 0, BLUE, 0);
         f.stampMillis += 99;

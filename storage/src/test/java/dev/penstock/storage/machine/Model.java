@@ -49,6 +49,9 @@ final class Model {
 
         /** Of a rejected message, until another error replaces its own. */
         Optional<String> reason = Optional.empty();
+
+        /** An earlier receiver has acknowledged it. */
+        boolean done;
     }
 
     static final class GroupModel {
@@ -131,6 +134,8 @@ final class Model {
     boolean keepsFilterFailures;
     boolean mixesDeadLetters;
     boolean repeatsParts;
+
+    boolean takesLateReceipts;
     CommandBatch envelope = new CommandBatch(0, 0, 0, List.of());
     int ordinal;
 
@@ -196,6 +201,7 @@ final class Model {
             case GRANT_ATTEMPT -> leases.grantAttempt((Command.GrantAttempt) command);
             case REPEAT_ATTEMPT -> leases.repeatAttempt((Command.RepeatAttempt) command);
             case ACK -> leases.ack((Command.Ack) command);
+            case ACK_AFTER_LEASE -> leases.ackAfterLease((Command.AckAfterLease) command);
             case NACK -> leases.nack((Command.Nack) command, Optional.empty());
             case NACK_WITH_ERROR -> leases.nack((Command.NackWithError) command);
             case REJECT -> leases.reject((DeadLetterCommand.Reject) command);
@@ -254,6 +260,7 @@ final class Model {
         keepsFilterFailures |= level >= 11;
         mixesDeadLetters |= level >= 11;
         repeatsParts |= level >= 11;
+        takesLateReceipts |= level >= 12;
         return level < 1 ? no(Rejection.MALFORMED) : new Reply.Done();
     }
 

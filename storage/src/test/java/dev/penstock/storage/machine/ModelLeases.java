@@ -16,6 +16,8 @@ import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Part of the {@link Model}: deliveries, granted, acknowledged and released. */
 final class ModelLeases {
@@ -89,9 +92,44 @@ final class ModelLeases {
             return Model.no(Rejection.NOT_AVAILABLE);
         }
         Map<Long, BlockedKey> blocked = OrderModel.blockedAfter(g, c);
+        if (g.ordered() && model.takesLateReceipts) {
+            Arrays.stream(c.retries()).forEach(offset -> voidNext(g, g.messages.get(offset), c));
+        }
         Reply reply = handOut(g, c, OrderModel.outgoing(g, c));
         g.blocked = blocked;
         return reply;
+    }
+
+    /** The next message of each key has to follow the repeated one again, unless its lease still runs. */
+    private void voidNext(GroupModel g, Message repeated, Command.Grant c) {
+        for (long key : repeated.order.keys()) {
+            ofKey(g, key)
+                    .filter(m -> m.offset > repeated.offset)
+                    .findFirst()
+                    .filter(m -> !runs(m) && Arrays.stream(c.retries()).noneMatch(offset -> offset == m.offset))
+                    .ifPresent(m -> m.lease = new LeaseRef(m.offset, model.index, model.ordinal++));
+        }
+    }
+
+    private static Stream<Message> ofKey(GroupModel g, long key) {
+        return g.messages.values().stream()
+                .filter(m -> Arrays.stream(m.order.keys()).anyMatch(other -> other == key))
+                .sorted(Comparator.comparingLong(m -> m.offset));
+    }
+
+    private boolean runs(Message m) {
+        return m.state == State.LEASED && model.clock < m.due;
+    }
+
+    /** The message before it in each of its keys, if there is one, is still leased from the same response. */
+    private boolean isInTurn(GroupModel g, Message m) {
+        return Arrays.stream(m.order.keys())
+                .allMatch(key -> ofKey(g, key)
+                        .filter(other -> other.offset < m.offset
+                                && RedrivenOffset.isRedriven(other.offset) == RedrivenOffset.isRedriven(m.offset))
+                        .reduce((earlier, later) -> later)
+                        .map(previous -> runs(previous) && previous.lease.leaseIndex() == m.lease.leaseIndex())
+                        .orElse(true));
     }
 
     Reply grantAttempt(Command.GrantAttempt c) {
@@ -269,7 +307,9 @@ final class ModelLeases {
     private void failed(GroupModel g, Message m, State state, long due) {
         m.state = state;
         m.due = due;
-        if (g.isLast(m.deliveries)) {
+        if (m.done) {
+            remove(g, m);
+        } else if (g.isLast(m.deliveries)) {
             exhaust(g, m, "max_deliveries");
         }
     }
@@ -277,7 +317,9 @@ final class ModelLeases {
     private void exhaust(GroupModel g, Message m, String reason) {
         m.state = State.EXHAUSTED;
         m.due = 0;
-        if (RedrivenOffset.isRedriven(m.offset)) {
+        if (m.done) {
+            remove(g, m);
+        } else if (RedrivenOffset.isRedriven(m.offset)) {
             g.messages.remove(m.offset);
             deadLetters.moveToDeadLetters(g, g.deadLetters.exhaustedAgain(m, reason, model.envelope.wallMillis()));
         }
@@ -317,11 +359,18 @@ final class ModelLeases {
         return new Reply.LeasesChanged(results.toArray(new ItemResult[0]), gone);
     }
 
-    /** Ordered groups: the newest lease, running. Unordered groups: the newest, or any possible one. */
+    /** The newest lease, or any possible one. Below level 12 an ordered group needs it running, and from then on running or in turn. */
     private boolean holds(GroupModel g, Message m, LeaseRef lease, boolean any) {
-        if (g.ordered()) {
-            return m.lease.equals(lease) && m.state == State.LEASED && model.clock < m.due;
+        if (g.ordered() && !model.takesLateReceipts) {
+            return m.lease.equals(lease) && runs(m);
         }
+        if (g.ordered() && !runs(m) && !isInTurn(g, m)) {
+            return false;
+        }
+        return isOf(g, m, lease, any);
+    }
+
+    private static boolean isOf(GroupModel g, Message m, LeaseRef lease, boolean any) {
         if (!any) {
             return m.lease.equals(lease);
         }
@@ -333,10 +382,24 @@ final class ModelLeases {
     Reply ack(Command.Ack c) {
         answered(c.groupId(), c.generation(), c.leases());
         return each(c.groupId(), c.generation(), c.leases(), ItemResult.OK, (g, m, lease) -> {
-            if (!holds(g, m, lease, true)) {
+            if (!holds(g, m, lease, !g.ordered())) {
                 return ItemResult.LEASE_LOST;
             }
             remove(g, m);
+            return ItemResult.OK;
+        });
+    }
+
+    Reply ackAfterLease(Command.AckAfterLease c) {
+        return each(c.groupId(), c.generation(), c.leases(), ItemResult.OK, (g, m, lease) -> {
+            if (!isOf(g, m, lease, true)) {
+                return ItemResult.LEASE_LOST;
+            }
+            if (runs(m)) {
+                m.done = true;
+            } else if (!g.ordered() || isInTurn(g, m)) {
+                remove(g, m);
+            }
             return ItemResult.OK;
         });
     }
@@ -503,7 +566,11 @@ final class ModelLeases {
     /** Releases the message; it is lost if its event was trimmed. */
     private void leaseEnded(GroupModel g, Message m) {
         long earliest = model.sources.all.getOrDefault(g.stream, new Source()).earliest;
-        if (m.offset < earliest && m.state != State.LEASED) {
+        if (m.done && m.state != State.LEASED) {
+            if (g.messages.containsKey(m.offset)) {
+                remove(g, m);
+            }
+        } else if (m.offset < earliest && m.state != State.LEASED) {
             g.messages.remove(m.offset);
             TrimModel.lose(g, 1, model.envelope.wallMillis());
         }

@@ -92,6 +92,25 @@ class ReplaysTest {
     }
 
     @Test
+    void shouldAcceptALateReceiptOnlyInItsTurn() {
+        f.apply(new Command.RaiseFeatureLevel(12));
+        feed(start(Replay.Way.RANGE_ONLY), 2, false);
+        List<LeaseRef> late = f.retry("g", LEASE_MILLIS, FIRST, SECOND);
+        f.stampMillis += LEASE_MILLIS;
+        f.expire();
+
+        List<LeaseRef> live = MachineFixture.leases(grantLive());
+        assertThat(f.extend("g", late, LEASE_MILLIS, false)).containsOnly(Reply.ItemResult.LEASE_LOST);
+        f.ack("g", live);
+        assertThat(f.ack("g", late.subList(1, 2))).containsExactly(Reply.ItemResult.LEASE_LOST);
+
+        List<LeaseRef> again = f.retry("g", LEASE_MILLIS, FIRST);
+        f.stampMillis += LEASE_MILLIS;
+        assertThat(f.ack("g", again)).containsExactly(Reply.ItemResult.OK);
+        assertThat(f.ack("g", late.subList(1, 2))).containsExactly(Reply.ItemResult.LEASE_LOST);
+    }
+
+    @Test
     void shouldSetTheFenceOnlyWhereTheGroupHasNotReadOn() {
         long id = start(Replay.Way.TO_PRESENT);
         f.ack("g", MachineFixture.leases(grantLive()));

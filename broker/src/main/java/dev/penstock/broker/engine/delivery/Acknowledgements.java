@@ -8,6 +8,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LeaseRef;
@@ -30,6 +31,9 @@ import java.util.function.Predicate;
  * this node may have lost the leadership without knowing, and then its view is old. It is evaluated after a command of
  * this request was applied here, which only a leader's can be.
  *
+ * <p>The log accepts the late receipts of an ordered group, so it is this node that refuses them for a FIFO queue, in the same way on a view
+ * that is as new as the request. A receipt that becomes late on its way to the log is accepted, which does no harm.
+ *
  * <p>A message that the log reports as gone may be a dead letter: an ack of it drops the dead letter.
  */
 final class Acknowledgements {
@@ -44,6 +48,7 @@ final class Acknowledgements {
      */
     private record Operation(
             boolean acks,
+            ExtensionRule rule,
             Optional<Predicate<UnsettledMessage>> tooLong,
             BiFunction<GroupState, List<LeaseRef>, Command> command) {
 
@@ -80,8 +85,8 @@ final class Acknowledgements {
         this.activities = activities;
     }
 
-    CompletableFuture<ReceiptResults> ack(String name, List<String> receipts) {
-        return ackOpened(name, opened(receipts));
+    CompletableFuture<ReceiptResults> ack(String name, List<String> receipts, ExtensionRule rule) {
+        return ackOpened(name, opened(receipts), rule);
     }
 
     /** Also takes ranges of receipts, and has a result for each of their messages. */
@@ -94,7 +99,7 @@ final class Acknowledgements {
             all.add(range);
             leases += size(range);
         }
-        return ackOpened(name, all);
+        return ackOpened(name, all, ExtensionRule.GROUP);
     }
 
     /** An invalid receipt has one result. */
@@ -106,24 +111,30 @@ final class Acknowledgements {
         return receipts.stream().map(receipt -> receiptHandles.open(receipt, 1)).toList();
     }
 
-    private CompletableFuture<ReceiptResults> ackOpened(String name, List<Optional<ReceiptHandles.Range>> receipts) {
+    private CompletableFuture<ReceiptResults> ackOpened(
+            String name, List<Optional<ReceiptHandles.Range>> receipts, ExtensionRule rule) {
         Operation ack = new Operation(
-                true, Optional.empty(), (group, leases) -> new Command.Ack(group.id(), group.generation(), leases));
+                true,
+                rule,
+                Optional.empty(),
+                (group, leases) -> new Command.Ack(group.id(), group.generation(), leases));
         return decideAll(name, receipts, ack, false);
     }
 
     CompletableFuture<ReceiptResults> nack(
             String name, List<String> receipts, BiFunction<GroupState, List<LeaseRef>, Command> command) {
-        return decideAll(name, opened(receipts), new Operation(false, Optional.empty(), command), false);
+        return decideAll(
+                name, opened(receipts), new Operation(false, ExtensionRule.GROUP, Optional.empty(), command), false);
     }
 
     /** @param tooLong messages that are not to be extended by so much */
     CompletableFuture<ReceiptResults> extend(
             String name,
             List<String> receipts,
+            ExtensionRule rule,
             Optional<Predicate<UnsettledMessage>> tooLong,
             BiFunction<GroupState, List<LeaseRef>, Command> command) {
-        return decideAll(name, opened(receipts), new Operation(false, tooLong, command), false);
+        return decideAll(name, opened(receipts), new Operation(false, rule, tooLong, command), false);
     }
 
     /** @param fresh the view is as new as this request */
@@ -131,7 +142,7 @@ final class Acknowledgements {
             String name, List<Optional<ReceiptHandles.Range>> receipts, Operation operation, boolean fresh) {
         return commands.withGroup(name, (view, group) -> {
             Sorted sorted = sort(view, group, receipts, operation);
-            if (sorted.later && !fresh) {
+            if (sorted.needsFreshView && !fresh) {
                 return commands.execute(operation.command.apply(group, List.of()), (index, reply) -> index)
                         .thenCompose(index -> decideAll(name, receipts, operation, true));
             }
@@ -139,7 +150,7 @@ final class Acknowledgements {
                 return CompletableFuture.completedFuture(
                         new ReceiptResults(view.appliedIndex(), List.of(sorted.outcomes)));
             }
-            return new Request(group, operation, sorted.outcomes).decideAll(sorted.items);
+            return new Request(group, operation, sorted.outcomes, takesLateReceipts(view)).decideAll(sorted.items);
         });
     }
 
@@ -147,7 +158,7 @@ final class Acknowledgements {
     private static final class Sorted {
         private final ItemOutcome[] outcomes;
         private final List<Span> items = new ArrayList<>();
-        private boolean later;
+        private boolean needsFreshView;
 
         Sorted(int receipts) {
             outcomes = new ItemOutcome[receipts];
@@ -164,7 +175,7 @@ final class Acknowledgements {
             int place = next;
             next += size(receipt);
             ReceiptHandles.Range range = receipt.orElse(null);
-            sorted.later |= range != null && range.generation() > group.generation();
+            sorted.needsFreshView |= range != null && range.generation() > group.generation();
             if (range == null || range.groupId() != group.id()) {
                 continue;
             }
@@ -173,6 +184,11 @@ final class Acknowledgements {
                     sorted.outcomes[place + i] =
                             ofEarlierGeneration(group, range.first().offset() + i);
                 }
+            } else if (operation.rule == ExtensionRule.FIFO_QUEUE
+                    && takesLateReceipts(view)
+                    && hasEnded(view, group, range.first())) {
+                sorted.outcomes[place] = ItemOutcome.LEASE_LOST;
+                sorted.needsFreshView = true;
             } else if (operation.isTooLong(view, group, range.first())) {
                 sorted.outcomes[place] = ItemOutcome.TOO_LONG;
             } else {
@@ -180,6 +196,17 @@ final class Acknowledgements {
             }
         }
         return sorted;
+    }
+
+    private static boolean takesLateReceipts(MachineView view) {
+        return Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel());
+    }
+
+    private boolean hasEnded(MachineView view, GroupState group, LeaseRef lease) {
+        return view.unsettled(group, lease.offset())
+                .filter(message -> message.state() != UnsettledMessage.State.LEASED
+                        || message.dueMillis() <= state.logTimeMillis())
+                .isPresent();
     }
 
     private static ItemOutcome ofEarlierGeneration(GroupState group, long offset) {
@@ -194,8 +221,10 @@ final class Acknowledgements {
         private final GroupState group;
         private final Operation operation;
         private final ItemOutcome[] outcomes;
+        private final boolean takesLateReceipts;
 
-        Request(GroupState group, Operation operation, ItemOutcome[] outcomes) {
+        Request(GroupState group, Operation operation, ItemOutcome[] outcomes, boolean takesLateReceipts) {
+            this.takesLateReceipts = takesLateReceipts;
             this.group = group;
             this.operation = operation;
             this.outcomes = outcomes;
@@ -211,6 +240,24 @@ final class Acknowledgements {
         }
 
         private CompletableFuture<Long> submit(List<Span> spans) {
+            CompletableFuture<Long> submitted = submit(spans, operation.command);
+            return operation.acks && operation.rule == ExtensionRule.STANDARD_QUEUE && takesLateReceipts
+                    ? submitted.thenCompose(index -> ackAfterLeases(spans, index))
+                    : submitted;
+        }
+
+        /** Without this, a slow job whose message is received again before each delete would never end. */
+        private CompletableFuture<Long> ackAfterLeases(List<Span> spans, long index) {
+            List<Span> lost = spans.stream()
+                    .filter(span -> outcomes[span.place] == ItemOutcome.LEASE_LOST)
+                    .toList();
+            return lost.isEmpty()
+                    ? CompletableFuture.completedFuture(index)
+                    : submit(lost, (of, leases) -> new Command.AckAfterLease(of.id(), of.generation(), leases));
+        }
+
+        private CompletableFuture<Long> submit(
+                List<Span> spans, BiFunction<GroupState, List<LeaseRef>, Command> command) {
             List<LeaseRef> leases = new ArrayList<>(outcomes.length);
             for (Span span : spans) {
                 for (int i = 0; i < span.leases.size(); i++) {
@@ -218,7 +265,7 @@ final class Acknowledgements {
                 }
             }
             List<Item> gone = new ArrayList<>();
-            return commands.execute(operation.command.apply(group, leases), (index, reply) -> {
+            return commands.execute(command.apply(group, leases), (index, reply) -> {
                         gone.addAll(note(spans, leases, CommandExecutor.expect(Reply.LeasesChanged.class, reply)));
                         return index;
                     })
@@ -268,16 +315,15 @@ final class Acknowledgements {
             }
         }
 
-        /**
-         * An ack drops the dead letter. In an ordered group the receipt was void before the deliveries were exhausted.
-         */
+        /** An ack drops the dead letter, unless its receipt has ended with its lease. */
         private CompletableFuture<Long> dropKept(List<Item> gone, Map<LeaseRef, Long> kept, long index) {
             List<Item> dead =
                     gone.stream().filter(item -> kept.containsKey(item.lease)).toList();
             if (dead.isEmpty() || !operation.acks) {
                 return CompletableFuture.completedFuture(index);
             }
-            if (group.config().ordering() == GroupConfig.Ordering.KEY) {
+            if (group.config().ordering() == GroupConfig.Ordering.KEY
+                    && (operation.rule == ExtensionRule.FIFO_QUEUE || !takesLateReceipts)) {
                 dead.forEach(item -> outcomes[item.place] = ItemOutcome.LEASE_LOST);
                 return CompletableFuture.completedFuture(index);
             }

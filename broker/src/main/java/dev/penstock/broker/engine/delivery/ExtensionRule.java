@@ -1,11 +1,11 @@
 package dev.penstock.broker.engine.delivery;
 
-/** The rules for an extension. */
+/** The rules for receipts, which depend on the name by which a request has reached the group. */
 public enum ExtensionRule {
-    /** The newest receipt; any length each time. */
+    /** An extension needs the newest receipt, and may have any length each time. */
     GROUP,
-    /** The newest receipt; 12 hours in all. */
+    /** A receipt ends with its lease, which may last 12 hours in all. */
     FIFO_QUEUE,
-    /** Any authentic receipt of an unsettled message; 12 hours in all. */
+    /** Any authentic receipt of an unsettled message counts, and a lease may last 12 hours in all. */
     STANDARD_QUEUE
 }

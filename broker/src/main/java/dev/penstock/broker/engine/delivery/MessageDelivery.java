@@ -183,12 +183,16 @@ public final class MessageDelivery implements AutoCloseable {
     }
 
     public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts) {
+        return ack(group, receipts, ExtensionRule.GROUP);
+    }
+
+    public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts, ExtensionRule rule) {
         if (receipts.size() > MAX_HELD_RECEIPTS || !receives.gathers(group)) {
-            return acknowledgements.ack(group, receipts);
+            return acknowledgements.ack(group, receipts, rule);
         }
         HeldCommands held = HeldCommands.withoutReceive(submitter);
         CompletableFuture<ReceiptResults> results =
-                acknowledgementsBy.apply(held).ack(group, receipts);
+                acknowledgementsBy.apply(held).ack(group, receipts, rule);
         receives.acknowledge(group, held);
         return results;
     }
@@ -240,6 +244,7 @@ public final class MessageDelivery implements AutoCloseable {
         return acknowledgements.extend(
                 group,
                 receipts,
+                rule,
                 rule == ExtensionRule.GROUP
                         ? Optional.empty()
                         : Optional.of(message -> isTooLong(message, visibilityMillis)),

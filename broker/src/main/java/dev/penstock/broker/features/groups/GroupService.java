@@ -352,6 +352,10 @@ public final class GroupService implements AutoCloseable {
         return delivery.ack(group, receipts);
     }
 
+    public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts, ExtensionRule rule) {
+        return delivery.ack(group, receipts, rule);
+    }
+
     public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis) {
         return nack(group, receipts, delayMillis, "");
     }

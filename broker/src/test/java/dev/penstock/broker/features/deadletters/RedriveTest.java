@@ -63,7 +63,7 @@ class RedriveTest {
         assertThat(f.list("g").deadLetters()).isEmpty();
     }
 
-    /** Unordered groups: any authentic receipt acknowledges. Ordered ones: it is void at its deadline. */
+    /** Unordered groups: any authentic receipt acknowledges. Ordered ones need the newest, and a redrive makes a new one. */
     @ParameterizedTest
     @EnumSource(Ordering.class)
     void shouldSettleRedrivenMessagesByAReceiptFromBeforeTheDeadLetter(Ordering ordering) {
@@ -104,13 +104,11 @@ class RedriveTest {
         List<ItemOutcome> nacked = f.groups.nack("g", two, 0).join().results();
         List<ItemOutcome> acked = f.groups.ack("g", two).join().results();
 
-        // then: in an ordered group a receipt is void at its deadline
-        boolean fenced = ordering == Ordering.KEY;
-        ItemOutcome outcome = fenced ? ItemOutcome.LEASE_LOST : ItemOutcome.OK;
+        // then
         assertThat(nacked).containsExactly(ItemOutcome.SETTLED, ItemOutcome.SETTLED);
-        assertThat(acked).containsExactly(outcome, outcome);
-        assertThat(f.groups.ack("g", two).join().results()).containsExactly(outcome, outcome);
-        assertThat(f.state("g").deadLetters()).isEqualTo(fenced ? count : count - 2);
+        assertThat(acked).containsExactly(ItemOutcome.OK, ItemOutcome.OK);
+        assertThat(f.groups.ack("g", two).join().results()).containsExactly(ItemOutcome.OK, ItemOutcome.OK);
+        assertThat(f.state("g").deadLetters()).isEqualTo(count - 2);
     }
 
     @Test

@@ -17,19 +17,28 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sequin's pull API, over the wire. */
+@ParameterizedClass
+@EnumSource(GroupConfig.Ordering.class)
 class SequinApiTest extends OnTestNode {
 
     private static final String DOCUMENTED = "/api/http_pull_consumers/";
     private static final String CONSOLE = "/api/sequin_streams/";
 
+    /** The order of a group must make no difference here. */
+    @Parameter
+    GroupConfig.Ordering ordering;
+
     @BeforeEach
     void haveGroups() {
-        node.groups.with("orders", GroupConfig.Ordering.NONE);
+        node.groups.with("orders", ordering);
     }
 
     private RawClient.RawResponse post(String path, String body) throws IOException {

@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
@@ -37,15 +40,21 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
 import software.amazon.awssdk.services.sqs.model.UnsupportedOperationException;
 
 /** The unmodified AWS SDK for Java v2, through a follower: signatures, digests, errors, every operation. */
+@ParameterizedClass
+@EnumSource(GroupConfig.Ordering.class)
 class AwsSdkIT {
 
     private TestNode leader;
     private TestNode follower;
     private SqsClient sqs;
 
+    /** The order of a group must make no difference here. */
+    @Parameter
+    GroupConfig.Ordering ordering;
+
     @BeforeEach
     void start() throws IOException {
-        leader = TestNode.start("n1", new InMemoryGroups().with("orders", GroupConfig.Ordering.NONE));
+        leader = TestNode.start("n1", new InMemoryGroups().with("orders", ordering));
         leader.groups.with("keyed", GroupConfig.Ordering.KEY);
         follower = TestNode.start("n2", new InMemoryGroups());
         leader.leader.leads("n1");
@@ -76,9 +85,10 @@ class AwsSdkIT {
     @Test
     void shouldFindListAndDescribeQueues() {
         assertThat(url()).isEqualTo(follower.uri() + "/000000000000/orders");
-        assertThat(sqs.listQueues().queueUrls()).hasSize(3).contains(url());
+        int names = ordering == GroupConfig.Ordering.KEY ? 4 : 3;
+        assertThat(sqs.listQueues().queueUrls()).hasSize(names).contains(url());
         assertThat(sqs.listQueuesPaginator(request -> request.maxResults(1)).queueUrls().stream())
-                .hasSize(3);
+                .hasSize(names);
         assertThat(sqs.getQueueAttributes(request -> request.queueUrl(url()).attributeNames(QueueAttributeName.ALL))
                         .attributes())
                 .containsEntry(QueueAttributeName.VISIBILITY_TIMEOUT, "30")

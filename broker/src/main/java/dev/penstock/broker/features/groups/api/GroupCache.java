@@ -32,7 +32,6 @@ public final class GroupCache {
     public record CachedGroup(
             String name,
             List<String> queueNames,
-            boolean ordered,
             long visibilityMillis,
             long receiveWaitMillis,
             Optional<QueueConfig> queue,
@@ -89,7 +88,6 @@ public final class GroupCache {
         return new CachedGroup(
                 group.name(),
                 new QueueNames(groups::state).of(group),
-                config.ordering() == GroupConfig.Ordering.KEY,
                 config.visibilityMillis(),
                 config.receiveWaitMillis(),
                 config.queue(),

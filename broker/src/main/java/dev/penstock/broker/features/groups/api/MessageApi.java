@@ -158,7 +158,7 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                 settling(
                         post("nack").named("nackMessages", """
                                 Release messages that have failed, to be delivered again. A repeated request starts \
-                                the delay again, or gets `LEASE_LOST` in an ordered group."""),
+                                the delay again."""),
                         NackMessagesRequest.class,
                         Repeat.NEVER,
                         (group, nack) ->

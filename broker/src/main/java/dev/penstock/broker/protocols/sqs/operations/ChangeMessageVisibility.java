@@ -37,10 +37,7 @@ final class ChangeMessageVisibility implements RouteHandler {
                                         exchange,
                                         decided.logIndex(),
                                         ReceiptHandleErrors.ofChange(
-                                                decided.results().get(0),
-                                                handle,
-                                                seconds(input),
-                                                queue.group().ordered())),
+                                                decided.results().get(0), handle, seconds(input), queue.fifo())),
                                 exchange.executor()));
     }
 

@@ -96,7 +96,7 @@ final class ChangeMessageVisibilityBatch implements RouteHandler {
                                 outcome,
                                 entry.handle(),
                                 entry.visibilitySeconds().orElse(0),
-                                queue.group().ordered())
+                                queue.fifo())
                         .ifPresent(failure -> failures.put(entry.id(), failure));
             }
         }

@@ -14,13 +14,13 @@ final class ReceiptHandleErrors {
         return switch (outcome) {
             case OK, SETTLED -> Optional.empty();
             case PASSED_BY_SEEK -> queue.fifo() ? Optional.of(lost(handle, true)) : Optional.empty();
-            case LEASE_LOST -> Optional.of(lost(handle, queue.group().ordered()));
+            case LEASE_LOST -> Optional.of(lost(handle, queue.fifo()));
             case INVALID -> Optional.of(SqsFailure.invalidHandle(handle));
             case TOO_LONG -> throw new IllegalStateException("expected no timeout of a deletion");
         };
     }
 
-    static Optional<SqsFailure> ofChange(ItemOutcome outcome, String handle, int seconds, boolean ordered) {
+    static Optional<SqsFailure> ofChange(ItemOutcome outcome, String handle, int seconds, boolean fifo) {
         return switch (outcome) {
             case OK -> Optional.empty();
             case SETTLED, PASSED_BY_SEEK ->
@@ -28,7 +28,7 @@ final class ReceiptHandleErrors {
                         handle,
                         "ReceiptHandle",
                         "Message does not exist or is not available for visibility timeout change."));
-            case LEASE_LOST -> Optional.of(lost(handle, ordered));
+            case LEASE_LOST -> Optional.of(lost(handle, fifo));
             case INVALID -> Optional.of(SqsFailure.invalidHandle(handle));
             case TOO_LONG ->
                 Optional.of(SqsFailure.invalidValue(
@@ -38,9 +38,9 @@ final class ReceiptHandleErrors {
         };
     }
 
-    /** An unordered group loses only handles from before a seek back. */
-    private static SqsFailure lost(String handle, boolean ordered) {
-        return ordered
+    /** A standard queue has no expired handles. It loses those from before a seek back. */
+    private static SqsFailure lost(String handle, boolean fifo) {
+        return fifo
                 ? SqsFailure.invalidValue(handle, "ReceiptHandle", "The receipt handle has expired.")
                 : SqsFailure.invalidHandle(handle);
     }

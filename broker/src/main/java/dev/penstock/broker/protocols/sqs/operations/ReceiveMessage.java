@@ -121,13 +121,8 @@ final class ReceiveMessage implements RouteHandler {
     }
 
     private static Optional<Attempt> attempt(SqsInput input, boolean fifo) {
-        Optional<String> name = input.text("ReceiveRequestAttemptId");
-        if (name.isPresent() && !fifo) {
-            throw SqsFailure.invalidValue(
-                    name.get(),
-                    "ReceiveRequestAttemptId",
-                    "The request includes a parameter that is not valid for this queue type.");
-        }
+        // A standard queue ignores it.
+        Optional<String> name = fifo ? input.text("ReceiveRequestAttemptId") : Optional.empty();
         if (name.isPresent() && !AttemptHeaders.isValidId(name.get())) {
             throw SqsFailure.invalidValue(
                     name.get(),

@@ -14,10 +14,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Dead-letter queues for clients of AWS. */
+@ParameterizedClass
+@EnumSource(GroupConfig.Ordering.class)
 class SqsDeadLettersTest extends OnTestNode {
 
     private static final String ARN = "arn:aws:sqs:us-east-1:000000000000:";
@@ -26,12 +31,16 @@ class SqsDeadLettersTest extends OnTestNode {
     private static final String SOURCE = "\"SourceArn\":\"" + ARN + "dead\"";
     private static final String POLICY = policy("dead", "3");
 
+    /** The order of a group must make no difference here. */
+    @Parameter
+    GroupConfig.Ordering ordering;
+
     @BeforeEach
     void haveGroups() {
         node.groups
-                .with("orders", GroupConfig.Ordering.NONE)
-                .with("audit", GroupConfig.Ordering.NONE)
-                .with("dead", GroupConfig.Ordering.NONE)
+                .with("orders", ordering)
+                .with("audit", ordering)
+                .with("dead", ordering)
                 .with("keyed", GroupConfig.Ordering.KEY)
                 .with("keyed-dead", GroupConfig.Ordering.KEY);
     }

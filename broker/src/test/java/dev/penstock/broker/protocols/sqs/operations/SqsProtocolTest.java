@@ -15,19 +15,28 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Details of the SQS protocol that SDKs parse. */
+@ParameterizedClass
+@EnumSource(GroupConfig.Ordering.class)
 class SqsProtocolTest extends OnTestNode {
 
     private static final String ORDERS = "\"QueueUrl\":\"http://elsewhere/000000000000/orders\"";
     private static final String FIFO = "\"QueueUrl\":\"keyed.fifo\"";
 
+    /** The order of a group must make no difference here. */
+    @Parameter
+    GroupConfig.Ordering ordering;
+
     @BeforeEach
     void haveGroups() {
-        node.groups.with("orders", GroupConfig.Ordering.NONE).with("keyed", GroupConfig.Ordering.KEY);
+        node.groups.with("orders", ordering).with("keyed", GroupConfig.Ordering.KEY);
     }
 
     private RawClient.RawResponse call(String operation, String body) throws IOException {
@@ -79,9 +88,9 @@ class SqsProtocolTest extends OnTestNode {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"nothing", "orders.fifo", "http://orders", "a b", "", "http://orders/", "http://h/?/orders", "/"
-            })
+            strings = {"nothing", "plain.fifo", "http://orders", "a b", "", "http://orders/", "http://h/?/orders", "/"})
     void shouldKnowNoOtherQueue(String name) throws IOException {
+        node.groups.with("plain", GroupConfig.Ordering.NONE);
         RawClient.RawResponse response = call("ReceiveMessage", "{\"QueueUrl\":\"" + name + "\"}");
 
         if (name.isEmpty()) {
@@ -98,14 +107,15 @@ class SqsProtocolTest extends OnTestNode {
                     "com.amazonaws.sqs#QueueDoesNotExist",
                     "AWS.SimpleQueueService.NonExistentQueue",
                     "The specified queue does not exist."
-                            + (name.equals("orders.fifo") ? " Did you mean 'orders'?" : ""));
+                            + (name.equals("plain.fifo") ? " Did you mean 'plain'?" : ""));
         }
     }
 
     /** Whether the log knows nothing of that name, or a queue of the other type, or the handle is none. */
     @ParameterizedTest
-    @ValueSource(strings = {"none", "none.fifo", "orders.fifo", "orders"})
+    @ValueSource(strings = {"none", "none.fifo", "plain.fifo", "orders"})
     void shouldSayAtWhichIndexItRefuses(String queue) throws IOException {
+        node.groups.with("plain", GroupConfig.Ordering.NONE);
         RawClient.RawResponse response =
                 call("DeleteMessage", "{\"QueueUrl\":\"" + queue + "\",\"ReceiptHandle\":\"garbage\"}");
 
@@ -123,21 +133,24 @@ class SqsProtocolTest extends OnTestNode {
 
     @Test
     void shouldListQueuesInPages() throws IOException {
-        node.groups.with("orders-2", GroupConfig.Ordering.NONE);
+        node.groups.with("plain", GroupConfig.Ordering.NONE).with("plain-2", GroupConfig.Ordering.NONE);
 
         assertThat(call("ListQueues", "{}").text())
                 .isEqualTo(
                         "{\"QueueUrls\":[\"http://node:7800/000000000000/keyed\",\"http://node:7800/000000000000/keyed.fifo\","
-                                + "\"http://node:7800/000000000000/orders\",\"http://node:7800/000000000000/orders-2\"]}");
-        RawClient.RawResponse page = call("ListQueues", "{\"QueueNamePrefix\":\"orders\",\"MaxResults\":1}");
-        assertThat(page.text())
-                .startsWith("{\"QueueUrls\":[\"http://node:7800/000000000000/orders\"],\"NextToken\":\"");
+                                + "\"http://node:7800/000000000000/orders\","
+                                + (ordering == GroupConfig.Ordering.KEY
+                                        ? "\"http://node:7800/000000000000/orders.fifo\","
+                                        : "")
+                                + "\"http://node:7800/000000000000/plain\",\"http://node:7800/000000000000/plain-2\"]}");
+        RawClient.RawResponse page = call("ListQueues", "{\"QueueNamePrefix\":\"plain\",\"MaxResults\":1}");
+        assertThat(page.text()).startsWith("{\"QueueUrls\":[\"http://node:7800/000000000000/plain\"],\"NextToken\":\"");
         String token = page.text().replaceAll(".*NextToken\":\"([^\"]*)\".*", "$1");
         assertThat(call(
                                 "ListQueues",
-                                "{\"QueueNamePrefix\":\"orders\",\"MaxResults\":1,\"NextToken\":\"" + token + "\"}")
+                                "{\"QueueNamePrefix\":\"plain\",\"MaxResults\":1,\"NextToken\":\"" + token + "\"}")
                         .text())
-                .isEqualTo("{\"QueueUrls\":[\"http://node:7800/000000000000/orders-2\"]}");
+                .isEqualTo("{\"QueueUrls\":[\"http://node:7800/000000000000/plain-2\"]}");
         assertThat(call("ListQueues", "{\"QueueNamePrefix\":\"none\"}").text()).isEqualTo("{}");
         for (String garbage : List.of("garbage", "*")) {
             assertThat(call("ListQueues", "{\"NextToken\":\"" + garbage + "\"}").text())
@@ -305,10 +318,94 @@ class SqsProtocolTest extends OnTestNode {
                     .contains("#InvalidParameterValueException")
                     .contains("can only include alphanumeric and punctuation characters. 1 to 128 in length.");
         }
-        assertThat(call("ReceiveMessage", "{" + ORDERS + ",\"ReceiveRequestAttemptId\":\"a\"}")
+        assertThat(node.groups.leased("keyed")).isZero();
+    }
+
+    @Test
+    void shouldIgnoreTheIdOfAnAttemptOnStandardQueues() throws IOException {
+        node.groups.insert(3);
+        for (String id : List.of("a", "a", "a b")) {
+            assertThat(call("ReceiveMessage", "{" + ORDERS + ",\"ReceiveRequestAttemptId\":\"" + id + "\"}")
+                            .status())
+                    .isEqualTo(200);
+        }
+        assertThat(node.groups.leased("orders")).isEqualTo(3);
+    }
+
+    /** Returns the handle of the first message. */
+    private String receive(String queue, String group, int visibilitySeconds) throws IOException {
+        assertThat(call("ReceiveMessage", "{" + queue + ",\"VisibilityTimeout\":" + visibilitySeconds + "}")
                         .text())
-                .contains("not valid for this queue type");
-        assertThat(node.groups.leased("keyed") + node.groups.leased("orders")).isZero();
+                .contains("ReceiptHandle");
+        return handle(node.groups.receipt(group, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30})
+    void shouldDeleteAfterTheTimeoutOnStandardQueues(int seconds) throws IOException {
+        node.groups.insert(1);
+        String late = receive(ORDERS, "orders", seconds);
+        node.groups.log.advance(seconds * 1_100L);
+
+        assertThat(call("DeleteMessage", "{" + ORDERS + "," + late + "}").status())
+                .isEqualTo(200);
+        assertThat(node.groups.unsettled("orders")).isZero();
+    }
+
+    @Test
+    void shouldHideAMessageAgainAfterTheTimeoutOnStandardQueues() throws IOException {
+        node.groups.insert(1);
+        String late = receive(ORDERS, "orders", 30);
+        node.groups.log.advance(33_000);
+
+        assertThat(call("ChangeMessageVisibility", "{" + ORDERS + "," + late + ",\"VisibilityTimeout\":9}")
+                        .status())
+                .isEqualTo(200);
+        assertThat(call("ReceiveMessage", "{" + ORDERS + "}").text()).isEqualTo("{}");
+        node.groups.log.advance(9_000);
+        assertThat(call("ReceiveMessage", "{" + ORDERS + ",\"AttributeNames\":[\"All\"]}")
+                        .text())
+                .contains("\"ApproximateReceiveCount\":\"2\"");
+    }
+
+    @Test
+    void shouldEndAJobWhoseMessageIsReceivedAgainBeforeItsDelete() throws IOException {
+        node.groups.insert(1);
+        String old = receive(ORDERS, "orders", 30);
+        node.groups.log.advance(30_000);
+        receive(ORDERS, "orders", 30);
+
+        assertThat(call("DeleteMessageBatch", "{" + ORDERS + ",\"Entries\":[{\"Id\":\"a\"," + old + "}]}")
+                        .text())
+                .isEqualTo("{\"Successful\":[{\"Id\":\"a\"}]}");
+
+        assertThat(node.groups.leased("orders"))
+                .as("the lease that holds back the row")
+                .isEqualTo(ordering == GroupConfig.Ordering.KEY ? 1 : 0);
+        node.groups.log.advance(30_000);
+        assertThat(node.groups.unsettled("orders")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseADeleteAfterTheTimeoutOnlyByTheFifoName(boolean isExpired) throws IOException {
+        node.groups.insert(1);
+        String late = receive(FIFO, "keyed", 30);
+        node.groups.log.advanceOnly(30_000);
+        if (isExpired) {
+            node.groups.log.advance(0);
+        }
+
+        assertThat(call("DeleteMessage", "{" + FIFO + "," + late + "}").text())
+                .contains("The receipt handle has expired.");
+        assertThat(call("DeleteMessageBatch", "{" + FIFO + ",\"Entries\":[{\"Id\":\"a\"," + late + "}]}")
+                        .text())
+                .contains("The receipt handle has expired.");
+        assertThat(node.groups.unsettled("keyed")).isOne();
+        assertThat(call("DeleteMessage", "{\"QueueUrl\":\"keyed\"," + late + "}")
+                        .status())
+                .isEqualTo(200);
+        assertThat(node.groups.unsettled("keyed")).isZero();
     }
 
     @Test
