@@ -34,6 +34,10 @@ final class SabotagedRules {
                     ? new Command.ReleaseGrant(release, grant.deadlineMillis())
                     : changed;
         }
+        if (command instanceof GroupCommand.CreateGroupWithParts whole
+                && change.apply(whole.create()) instanceof GroupCommand.CreateGroup changed) {
+            return new GroupCommand.CreateGroupWithParts(changed, whole.tags(), whole.parts());
+        }
         return command instanceof Command.GrantAttempt attempt
                         && change.apply(attempt.grant()) instanceof Command.Grant changed
                 ? new Command.GrantAttempt(attempt.attempt(), changed)
@@ -104,7 +108,8 @@ final class SabotagedRules {
                 of.hold(),
                 of.queue(),
                 of.deadLetterGroup(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                of.settings());
         return of.keyColumns().isEmpty()
                 ? command
                 : new GroupCommand.CreateGroup(create.name(), create.streamId(), create.start(), byRow);
