@@ -72,7 +72,7 @@ public final class TableVersions {
     public TableVersions(VersionLog log, SourceSession session, BatchAssembler batches, String systemId) {
         this.session = session;
         this.batches = batches;
-        this.storesIdentities = () -> log.mayStore(Feature.SOURCE_DEFINITIONS);
+        this.storesIdentities = () -> log.mayStore(Feature.ROW_IDENTITIES);
         this.known = new KnownTables(systemId, log.tables(), storesIdentities);
     }
 

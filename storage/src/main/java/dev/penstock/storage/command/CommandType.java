@@ -170,7 +170,7 @@ public enum CommandType {
             in -> LeaseCodec.read(in, Command.Ack::new)),
     ACK_AFTER_LEASE(
             103,
-            Feature.SOURCE_DEFINITIONS,
+            Feature.LATE_RECEIPTS,
             Command.AckAfterLease.class,
             (out, c) -> LeaseCodec.write(out, c.groupId(), c.generation(), c.leases()),
             in -> LeaseCodec.read(in, Command.AckAfterLease::new)),
@@ -309,7 +309,7 @@ public enum CommandType {
     RECORD_BACKUP(80, Feature.KNOWN_BACKUP, Command.RecordBackup.class, BackupCodec::write, BackupCodec::read),
     RECORD_CLOCKS(
             107,
-            Feature.SOURCE_DEFINITIONS,
+            Feature.OUTAGES,
             Command.RecordClocks.class,
             (out, c) -> OutageCodec.writeClocks(out.zigzag(c.outageMillis()), c.clocks()),
             in -> new Command.RecordClocks(in.zigzag(), OutageCodec.readClocks(in))),

@@ -33,7 +33,7 @@ final class GrantHandler {
     /** Limit of one command, well above the largest receive. */
     static final int MAX_GRANT = 10_000;
 
-    /** Limit of blocked keys per ordered group below {@link Feature#SOURCE_DEFINITIONS}. From there on only the leader limits them. */
+    /** Limit of blocked keys per ordered group below {@link Feature#BLOCKED_TABLES}. From there on only the leader limits them. */
     static final int MAX_BLOCKED_KEYS = 120_000;
 
     /** Limit of changed blocked keys per grant: about 12 bytes each. */

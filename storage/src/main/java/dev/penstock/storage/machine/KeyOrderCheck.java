@@ -52,7 +52,7 @@ final class KeyOrderCheck {
     /** @param earliest first offset of the log: events below it were trimmed, and wait no longer */
     KeyOrderCheck(
             ApplyContext entry, Group group, long earliest, int level, Command.Grant grant, List<Outgoing> outgoing) {
-        this.blocksTables = Feature.SOURCE_DEFINITIONS.isIn(level);
+        this.blocksTables = Feature.BLOCKED_TABLES.isIn(level);
         this.entry = entry;
         this.group = group;
         this.earliest = earliest;

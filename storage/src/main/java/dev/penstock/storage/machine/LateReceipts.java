@@ -36,7 +36,7 @@ final class LateReceipts {
     }
 
     boolean areAccepted() {
-        return state.counters().supports(Feature.SOURCE_DEFINITIONS);
+        return state.counters().supports(Feature.LATE_RECEIPTS);
     }
 
     /** Goes by the entry's stamp, whether or not an Expire came before. */

@@ -4,7 +4,7 @@ package dev.penstock.storage.model;
  * Key of an ordered group with undelivered events behind an unsettled one: events from {@code offset} on, below the
  * group's read position. One row per key, however many events wait.
  *
- * <p>From {@link Feature#SOURCE_DEFINITIONS} on, a {@linkplain #ofTable whole table} can be blocked in the same way. All of its events from
+ * <p>From {@link Feature#BLOCKED_TABLES} on, a {@linkplain #ofTable whole table} can be blocked in the same way. All of its events from
  * {@code offset} on then wait, whatever their keys.
  *
  * @param key hash of the key, see {@link KeyOrder}

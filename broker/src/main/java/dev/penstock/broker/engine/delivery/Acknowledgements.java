@@ -199,7 +199,7 @@ final class Acknowledgements {
     }
 
     private static boolean takesLateReceipts(MachineView view) {
-        return Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel());
+        return Feature.LATE_RECEIPTS.isIn(view.featureLevel());
     }
 
     private boolean hasEnded(MachineView view, GroupState group, LeaseRef lease) {

@@ -119,7 +119,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         boolean isRows = group.config().mode() == GroupConfig.Mode.ROWS;
         this.versions = isRows ? new RowVersions(view, group, filter, values, batches, end, nowMillis) : null;
         this.earlierVersions = isRows ? new RowVersions(view, group, filter, values, batches, end, nowMillis) : null;
-        this.blocksTables = Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel())
+        this.blocksTables = Feature.BLOCKED_TABLES.isIn(view.featureLevel())
                 && group.config().queue().isEmpty()
                 && !group.config().isSink();
         blocked.trimmedTo(Math.max(stream.earliest(), group.startOffset()));

@@ -95,7 +95,7 @@ public final class OutageCounter {
     /** Empty below the feature level that has outages. */
     private Optional<Outages> stored() {
         try (MachineView view = state.openView()) {
-            return view.supports(Feature.SOURCE_DEFINITIONS) ? Optional.of(view.outages()) : Optional.empty();
+            return view.supports(Feature.OUTAGES) ? Optional.of(view.outages()) : Optional.empty();
         }
     }
 

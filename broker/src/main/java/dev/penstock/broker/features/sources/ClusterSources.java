@@ -141,7 +141,7 @@ public final class ClusterSources implements FeatureSupport {
                 StreamTables versions = view.source(source.name())
                         .map(known -> view.tables(known.streamId()))
                         .orElse(StreamTables.EMPTY);
-                boolean keepsPrimaryKeys = !Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel());
+                boolean keepsPrimaryKeys = !Feature.ROW_IDENTITIES.isIn(view.featureLevel());
                 Capture known = last.get();
                 if (known == null
                         || known.revision != versions.revision()

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tables that are blocked as a whole, over the real planner and machine. */
 class BlockedTablesTest extends OnOrderedGroup {
 
-    private static final int LEVEL = Feature.SOURCE_DEFINITIONS.level();
+    private static final int LEVEL = Feature.BLOCKED_TABLES.level();
     private static final TableColumn ID = new TableColumn(1, "id", ColumnType.builtIn(23, "int4", "integer", -1));
 
     private static TableVersion version(int number, String name, TableColumn key) {
