@@ -104,7 +104,7 @@ class BrokerSimulationTest {
     @Test
     @Tag("slow")
     void shouldKeepEveryPromiseWhileGroupsSwitchOnTheirOrder() {
-        Seed.forEach(LongStream.range(100, 104), seed -> run(seed, Sabotage.NONE));
+        Seed.forEach(LongStream.range(100, 108), seed -> run(seed, Sabotage.NONE));
 
         assertThat(totals.keyedAtSwitch)
                 .as("messages that were unsettled at a switch")
