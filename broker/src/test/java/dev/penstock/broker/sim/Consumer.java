@@ -3,7 +3,7 @@ package dev.penstock.broker.sim;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.Attempt;
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
-import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.ReceiptRule;
 import dev.penstock.broker.engine.delivery.ItemOutcome;
 import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
@@ -397,7 +397,7 @@ final class Consumer {
             return;
         }
         long visibilityMillis = world.oneIn(5) ? 0 : world.below(5_000);
-        ExtensionRule by = world.oneIn(4) ? ExtensionRule.STANDARD_QUEUE : ExtensionRule.GROUP;
+        ReceiptRule by = world.oneIn(4) ? ReceiptRule.STANDARD_QUEUE : ReceiptRule.GROUP;
         call(
                 groups -> groups.extend(some.get(0).group().name(), receipts(some), visibilityMillis, by),
                 (process, decided) -> dropLost(some, decided),

@@ -48,7 +48,7 @@ final class Acknowledgements {
      */
     private record Operation(
             boolean acks,
-            ExtensionRule rule,
+            ReceiptRule rule,
             Optional<Predicate<UnsettledMessage>> tooLong,
             BiFunction<GroupState, List<LeaseRef>, Command> command) {
 
@@ -85,7 +85,7 @@ final class Acknowledgements {
         this.activities = activities;
     }
 
-    CompletableFuture<ReceiptResults> ack(String name, List<String> receipts, ExtensionRule rule) {
+    CompletableFuture<ReceiptResults> ack(String name, List<String> receipts, ReceiptRule rule) {
         return ackOpened(name, opened(receipts), rule);
     }
 
@@ -99,7 +99,7 @@ final class Acknowledgements {
             all.add(range);
             leases += size(range);
         }
-        return ackOpened(name, all, ExtensionRule.GROUP);
+        return ackOpened(name, all, ReceiptRule.GROUP);
     }
 
     /** An invalid receipt has one result. */
@@ -112,7 +112,7 @@ final class Acknowledgements {
     }
 
     private CompletableFuture<ReceiptResults> ackOpened(
-            String name, List<Optional<ReceiptHandles.Range>> receipts, ExtensionRule rule) {
+            String name, List<Optional<ReceiptHandles.Range>> receipts, ReceiptRule rule) {
         Operation ack = new Operation(
                 true,
                 rule,
@@ -124,14 +124,14 @@ final class Acknowledgements {
     CompletableFuture<ReceiptResults> nack(
             String name, List<String> receipts, BiFunction<GroupState, List<LeaseRef>, Command> command) {
         return decideAll(
-                name, opened(receipts), new Operation(false, ExtensionRule.GROUP, Optional.empty(), command), false);
+                name, opened(receipts), new Operation(false, ReceiptRule.GROUP, Optional.empty(), command), false);
     }
 
     /** @param tooLong messages that are not to be extended by so much */
     CompletableFuture<ReceiptResults> extend(
             String name,
             List<String> receipts,
-            ExtensionRule rule,
+            ReceiptRule rule,
             Optional<Predicate<UnsettledMessage>> tooLong,
             BiFunction<GroupState, List<LeaseRef>, Command> command) {
         return decideAll(name, opened(receipts), new Operation(false, rule, tooLong, command), false);
@@ -184,7 +184,7 @@ final class Acknowledgements {
                     sorted.outcomes[place + i] =
                             ofEarlierGeneration(group, range.first().offset() + i);
                 }
-            } else if (operation.rule == ExtensionRule.FIFO_QUEUE
+            } else if (operation.rule == ReceiptRule.FIFO_QUEUE
                     && takesLateReceipts(view)
                     && hasEnded(view, group, range.first())) {
                 sorted.outcomes[place] = ItemOutcome.LEASE_LOST;
@@ -241,7 +241,7 @@ final class Acknowledgements {
 
         private CompletableFuture<Long> submit(List<Span> spans) {
             CompletableFuture<Long> submitted = submit(spans, operation.command);
-            return operation.acks && operation.rule == ExtensionRule.STANDARD_QUEUE && takesLateReceipts
+            return operation.acks && operation.rule == ReceiptRule.STANDARD_QUEUE && takesLateReceipts
                     ? submitted.thenCompose(index -> ackAfterLeases(spans, index))
                     : submitted;
         }
@@ -323,7 +323,7 @@ final class Acknowledgements {
                 return CompletableFuture.completedFuture(index);
             }
             if (group.config().ordering() == GroupConfig.Ordering.KEY
-                    && (operation.rule == ExtensionRule.FIFO_QUEUE || !takesLateReceipts)) {
+                    && (operation.rule == ReceiptRule.FIFO_QUEUE || !takesLateReceipts)) {
                 dead.forEach(item -> outcomes[item.place] = ItemOutcome.LEASE_LOST);
                 return CompletableFuture.completedFuture(index);
             }

@@ -183,10 +183,10 @@ public final class MessageDelivery implements AutoCloseable {
     }
 
     public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts) {
-        return ack(group, receipts, ExtensionRule.GROUP);
+        return ack(group, receipts, ReceiptRule.GROUP);
     }
 
-    public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts, ExtensionRule rule) {
+    public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts, ReceiptRule rule) {
         if (receipts.size() > MAX_HELD_RECEIPTS || !receives.gathers(group)) {
             return acknowledgements.ack(group, receipts, rule);
         }
@@ -240,12 +240,12 @@ public final class MessageDelivery implements AutoCloseable {
     }
 
     public CompletableFuture<ReceiptResults> extend(
-            String group, List<String> receipts, long visibilityMillis, ExtensionRule rule) {
+            String group, List<String> receipts, long visibilityMillis, ReceiptRule rule) {
         return acknowledgements.extend(
                 group,
                 receipts,
                 rule,
-                rule == ExtensionRule.GROUP
+                rule == ReceiptRule.GROUP
                         ? Optional.empty()
                         : Optional.of(message -> isTooLong(message, visibilityMillis)),
                 (state, leases) -> {
@@ -255,7 +255,7 @@ public final class MessageDelivery implements AutoCloseable {
                             state.generation(),
                             leases,
                             visibilityMillis,
-                            rule == ExtensionRule.STANDARD_QUEUE);
+                            rule == ReceiptRule.STANDARD_QUEUE);
                 });
     }
 

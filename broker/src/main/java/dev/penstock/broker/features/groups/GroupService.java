@@ -11,7 +11,7 @@ import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Readers;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.Activities;
-import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.ReceiptRule;
 import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.LeaseClock;
 import dev.penstock.broker.engine.delivery.MessageDelivery;
@@ -352,7 +352,7 @@ public final class GroupService implements AutoCloseable {
         return delivery.ack(group, receipts);
     }
 
-    public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts, ExtensionRule rule) {
+    public CompletableFuture<ReceiptResults> ack(String group, List<String> receipts, ReceiptRule rule) {
         return delivery.ack(group, receipts, rule);
     }
 
@@ -385,7 +385,7 @@ public final class GroupService implements AutoCloseable {
     }
 
     public CompletableFuture<ReceiptResults> extend(
-            String group, List<String> receipts, long visibilityMillis, ExtensionRule rule) {
+            String group, List<String> receipts, long visibilityMillis, ReceiptRule rule) {
         return delivery.extend(group, receipts, visibilityMillis, rule);
     }
 

@@ -86,7 +86,7 @@ class EmptyReceiveTest {
         create(Ordering.NONE);
         events.insert(Events.ORDERS, 1);
         List<String> receipts = ServedGroups.receipts(receive(30_000).join());
-        groups.service().extend("g", receipts, 0, ExtensionRule.STANDARD_QUEUE).join();
+        groups.service().extend("g", receipts, 0, ReceiptRule.STANDARD_QUEUE).join();
 
         assertThat(offsetsOnceDeadLettersAreStored(receive(0))).isEmpty();
     }

@@ -47,7 +47,7 @@ class ExtensionsTest {
         groups.close();
     }
 
-    private ItemOutcome extend(long millis, ExtensionRule by) throws Exception {
+    private ItemOutcome extend(long millis, ReceiptRule by) throws Exception {
         return groups.extend("g", receipts, millis, by)
                 .get(40, TimeUnit.SECONDS)
                 .results()
@@ -56,9 +56,9 @@ class ExtensionsTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = ExtensionRule.class,
+            value = ReceiptRule.class,
             names = {"STANDARD_QUEUE", "FIFO_QUEUE"})
-    void shouldHideAMessageOfAQueueForTwelveHoursInAll(ExtensionRule queue) throws Exception {
+    void shouldHideAMessageOfAQueueForTwelveHoursInAll(ReceiptRule queue) throws Exception {
         // given
         assertThat(extend(12 * HOUR, queue)).as("at once").isEqualTo(ItemOutcome.OK);
 
@@ -68,7 +68,7 @@ class ExtensionsTest {
         // then
         assertThat(extend(12 * HOUR, queue)).isEqualTo(ItemOutcome.TOO_LONG);
         assertThat(extend(10 * HOUR, queue)).isEqualTo(ItemOutcome.OK);
-        assertThat(extend(12 * HOUR, ExtensionRule.GROUP)).as("of a group").isEqualTo(ItemOutcome.OK);
+        assertThat(extend(12 * HOUR, ReceiptRule.GROUP)).as("of a group").isEqualTo(ItemOutcome.OK);
     }
 
     @Test
@@ -76,7 +76,7 @@ class ExtensionsTest {
         for (long jump : new long[] {-10_000 * HOUR, -HOUR, 13 * HOUR, 10_000 * HOUR}) {
             jumpMillis = jump;
 
-            assertThat(extend(HOUR, ExtensionRule.STANDARD_QUEUE))
+            assertThat(extend(HOUR, ReceiptRule.STANDARD_QUEUE))
                     .as("%s ms", jump)
                     .isEqualTo(ItemOutcome.OK);
         }

@@ -246,7 +246,7 @@ class KeyOrderSimulation {
             groups.round();
             log.lead(true);
         } else {
-            var unused = groups.service().extend("g", pick(random, receipts), 5_000, ExtensionRule.GROUP);
+            var unused = groups.service().extend("g", pick(random, receipts), 5_000, ReceiptRule.GROUP);
         }
         if (mortal) {
             handleDeadLetters(random.nextInt(6) == 0, random.nextInt(25) == 0);

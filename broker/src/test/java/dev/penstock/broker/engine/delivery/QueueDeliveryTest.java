@@ -373,7 +373,7 @@ class QueueDeliveryTest {
 
         CompletableFuture<ReceiveResult> givenUp = receiveOne("line");
         stepped.service()
-                .extend("line", ServedGroups.receipts(expired.join()), 0, ExtensionRule.FIFO_QUEUE)
+                .extend("line", ServedGroups.receipts(expired.join()), 0, ReceiptRule.FIFO_QUEUE)
                 .join();
         planAndRespond();
         assertThat(contents(givenUp)).containsExactly("first");

@@ -119,7 +119,7 @@ class SlowConsumersSimulationTest {
 
         private void extend(List<Held> first) {
             List<String> receipts = first.stream().map(Held::receipt).toList();
-            List<ItemOutcome> results = await(groups.service().extend("g", receipts, LEASE_MILLIS, ExtensionRule.GROUP))
+            List<ItemOutcome> results = await(groups.service().extend("g", receipts, LEASE_MILLIS, ReceiptRule.GROUP))
                     .results();
             Set<Integer> extended = new HashSet<>();
             for (int i = 0; i < first.size(); i++) {

@@ -8,7 +8,7 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
-import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.ReceiptRule;
 import dev.penstock.broker.engine.delivery.ItemOutcome;
 import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
@@ -200,7 +200,7 @@ class GroupServiceTest {
 
         // then
         assertThat(second.deliveries().get(0).deliveryCount()).isEqualTo(2);
-        assertThat(groups.extend("g", ServedGroups.receipts(first), 1_000, ExtensionRule.GROUP)
+        assertThat(groups.extend("g", ServedGroups.receipts(first), 1_000, ReceiptRule.GROUP)
                         .get()
                         .results())
                 .containsExactly(ItemOutcome.LEASE_LOST);

@@ -6,7 +6,7 @@ import dev.penstock.base.alerts.ClusterView;
 import dev.penstock.base.alerts.Stall;
 import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.StateSurvey.Unsent;
-import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.ReceiptRule;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.storage.machine.MachineView;
@@ -102,7 +102,7 @@ class GroupStallsTest extends OnOneGroup {
                         TaggedFields.NONE.with(GroupConfig.MAX_IN_FLIGHT_TAG, "2".getBytes(StandardCharsets.UTF_8))));
         List<String> held = receive(3);
         Runnable hang =
-                () -> groups.extend("g", held, 30_000, ExtensionRule.GROUP).join();
+                () -> groups.extend("g", held, 30_000, ReceiptRule.GROUP).join();
         log.lead(true);
 
         assertThat(after(4, hang)).endsWith("keep extending 2 leases. Its limit of 2 messages in flight is used up.");
@@ -136,7 +136,7 @@ class GroupStallsTest extends OnOneGroup {
         start(new GroupConfig.Builder().visibilityMillis(600_000).build());
         List<String> held = receive(1);
         Runnable work =
-                () -> groups.extend("g", held, 600_000, ExtensionRule.GROUP).join();
+                () -> groups.extend("g", held, 600_000, ReceiptRule.GROUP).join();
 
         assertThat(after(9, work)).isEmpty();
         assertThat(after(2, work)).contains("hang");

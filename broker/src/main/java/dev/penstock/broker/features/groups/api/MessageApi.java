@@ -7,7 +7,7 @@ import static dev.penstock.broker.engine.delivery.ReceiveRequest.MAX_VISIBILITY_
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.ReceiptRule;
 import dev.penstock.broker.engine.delivery.ItemOutcome;
 import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
@@ -195,7 +195,7 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
                                 group,
                                 extend.receipts(),
                                 extend.visibilityTimeout().toMillis(),
-                                ExtensionRule.GROUP)));
+                                ReceiptRule.GROUP)));
     }
 
     private static Endpoint<GroupPath, None, None> post(String action) {

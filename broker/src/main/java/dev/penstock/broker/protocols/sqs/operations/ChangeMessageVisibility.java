@@ -31,7 +31,7 @@ final class ChangeMessageVisibility implements RouteHandler {
         }
         return queues.ofUrl(input)
                 .thenCompose(queue -> groups.extend(
-                                queue.group().name(), List.of(handle), seconds(input) * 1_000L, queue.extensionRule())
+                                queue.group().name(), List.of(handle), seconds(input) * 1_000L, queue.receiptRule())
                         .thenApplyAsync(
                                 decided -> SqsResponses.ofReceipt(
                                         exchange,

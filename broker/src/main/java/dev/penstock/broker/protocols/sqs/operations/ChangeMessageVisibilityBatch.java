@@ -76,7 +76,7 @@ final class ChangeMessageVisibilityBatch implements RouteHandler {
 
     private CompletableFuture<Extended> extend(Queues.Queue queue, int seconds, List<BatchEntries.Entry> entries) {
         List<String> handles = entries.stream().map(BatchEntries.Entry::handle).toList();
-        return groups.extend(queue.group().name(), handles, seconds * 1_000L, queue.extensionRule())
+        return groups.extend(queue.group().name(), handles, seconds * 1_000L, queue.receiptRule())
                 .thenApply(decided -> new Extended(entries, decided));
     }
 

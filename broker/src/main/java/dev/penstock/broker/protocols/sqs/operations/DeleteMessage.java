@@ -25,7 +25,7 @@ final class DeleteMessage implements RouteHandler {
         SqsInput input = SqsInput.of(exchange);
         String handle = input.requiredText("ReceiptHandle");
         return queues.ofUrl(input)
-                .thenCompose(queue -> groups.ack(queue.group().name(), List.of(handle), queue.extensionRule())
+                .thenCompose(queue -> groups.ack(queue.group().name(), List.of(handle), queue.receiptRule())
                         .thenApplyAsync(
                                 decided -> SqsResponses.ofReceipt(
                                         exchange,

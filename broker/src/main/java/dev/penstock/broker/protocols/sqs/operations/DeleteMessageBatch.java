@@ -28,7 +28,7 @@ final class DeleteMessageBatch implements RouteHandler {
             List<BatchEntries.Entry> entries = BatchEntries.of(input, "DeleteMessageBatchRequestEntry");
             List<String> handles =
                     entries.stream().map(BatchEntries.Entry::handle).toList();
-            return groups.ack(queue.group().name(), handles, queue.extensionRule())
+            return groups.ack(queue.group().name(), handles, queue.receiptRule())
                     .thenApplyAsync(
                             decided -> BatchResponse.render(
                                     exchange, decided.logIndex(), results(queue, entries, decided)),

@@ -2,7 +2,7 @@ package dev.penstock.broker.protocols.sqs.operations;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
-import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.ReceiptRule;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupService.Tags;
@@ -53,8 +53,8 @@ final class Queues {
             return GroupName.isFifo(name);
         }
 
-        ExtensionRule extensionRule() {
-            return fifo() ? ExtensionRule.FIFO_QUEUE : ExtensionRule.STANDARD_QUEUE;
+        ReceiptRule receiptRule() {
+            return fifo() ? ReceiptRule.FIFO_QUEUE : ReceiptRule.STANDARD_QUEUE;
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.penstock.broker.engine.delivery;
 
 /** The rules for receipts, which depend on the name by which a request has reached the group. */
-public enum ExtensionRule {
+public enum ReceiptRule {
     /** An extension needs the newest receipt, and may have any length each time. */
     GROUP,
     /** A receipt ends with its lease, which may last 12 hours in all. */
