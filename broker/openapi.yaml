@@ -720,7 +720,7 @@ paths:
       tags:
       - messages
       summary: "Release messages that have failed, to be delivered again."
-      description: "A repeated request starts the delay again, or gets `LEASE_LOST` in an ordered group."
+      description: A repeated request starts the delay again.
       security:
       - bearer:
         - consume
@@ -1377,7 +1377,7 @@ paths:
       tags:
       - dead letters
       summary: "Deliver dead letters again, a limited number in each request."
-      description: An event on which `filter` fails stays a dead letter. A repeated request skips the messages that were redriven already.
+      description: "An event on which `filter` fails stays a dead letter. A repeated request skips the messages that were redriven already. A request with a truncate that could erase later rows is refused, and redrives nothing."
       security:
       - bearer:
         - admin
@@ -1413,7 +1413,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.REDRIVE_REFUSED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/streams:
@@ -5754,7 +5754,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.REDRIVE_REFUSED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/webhooks/{webhook}/test:
@@ -6423,7 +6423,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.REDRIVE_REFUSED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/sinks/{sink}/accept-gap:
@@ -7559,6 +7559,12 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.UNKNOWN_STREAM.UNKNOWN_EVENT:
       description: No such stream (`UNKNOWN_STREAM`). No such event (`UNKNOWN_EVENT`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.GROUP_CHANGED.REDRIVE_REFUSED:
+      description: The group was changed meanwhile (`GROUP_CHANGED`). A truncate among the dead letters would erase later rows (`REDRIVE_REFUSED`).
       content:
         application/problem+json:
           schema:
@@ -9467,6 +9473,9 @@ components:
           type: integer
           format: int64
           description: The events for the group that were never delivered. It is an estimate if there are many.
+        backlog_unknown:
+          type: boolean
+          description: "True while too little of the stream has been counted, and otherwise not present. `backlog` is then a guess of at least 1, and `oldest_unsettled_age` is an upper bound."
         in_flight:
           type: integer
           format: int64
@@ -9482,7 +9491,7 @@ components:
         parked:
           type: integer
           format: int64
-          description: "The rows whose messages wait for an earlier one. At 120,000 the group stops reading."
+          description: "The rows whose messages wait for an earlier one. A table that waits as a whole, as behind a truncate, counts as one."
         dying:
           type: integer
           format: int64
@@ -10649,6 +10658,9 @@ components:
           type: integer
           format: int64
           description: The events for the group that were never delivered. It is an estimate if there are many.
+        backlog_unknown:
+          type: boolean
+          description: "True while too little of the stream has been counted, and otherwise not present. `backlog` is then a guess of at least 1, and `oldest_unsettled_age` is an upper bound."
         in_flight:
           type: integer
           format: int64
@@ -10664,7 +10676,7 @@ components:
         parked:
           type: integer
           format: int64
-          description: "The rows whose messages wait for an earlier one. At 120,000 the group stops reading."
+          description: "The rows whose messages wait for an earlier one. A table that waits as a whole, as behind a truncate, counts as one."
         dying:
           type: integer
           format: int64
@@ -14046,6 +14058,7 @@ components:
           - FILL_REFUSED
           - REPLAY_REFUSED
           - ROWS_CHANGED
+          - REDRIVE_REFUSED
           - KEY_EXISTS
           - KEY_REVOKED
           - KEY_CHANGED
@@ -15275,6 +15288,9 @@ components:
         backlog:
           type: integer
           format: int64
+        backlog_unknown:
+          type: boolean
+          description: "True while too little of the stream has been counted, and otherwise not present. `backlog` is then a guess of at least 1."
         in_flight:
           type: integer
           format: int64
@@ -17567,6 +17583,9 @@ components:
         backlog:
           type: integer
           format: int64
+        backlog_unknown:
+          type: boolean
+          description: "True while too little of the stream has been counted, and otherwise not present. `backlog` is then a guess of at least 1."
         in_flight:
           type: integer
           format: int64
