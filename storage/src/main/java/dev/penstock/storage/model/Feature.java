@@ -90,7 +90,9 @@ public enum Feature {
             12,
             "The former defaults that a user has chosen: the field 64 of a group, and the third switch of a timer."),
     LATE_RECEIPTS(12, "Late receipts in ordered groups, void leases, and the flag of a message that is done (`07`)."),
-    ROW_IDENTITIES(12, "The identity of rows in the version of a table, and an identity index as the key in place of the primary key."),
+    ROW_IDENTITIES(
+            12,
+            "The identity of rows in the version of a table, and an identity index as the key in place of the primary key."),
     BLOCKED_TABLES(12, "Rows `0c` that block a whole table, and no limit of blocked keys in the check of a grant."),
     OUTAGES(12, "The outages that count for delays (`3d`), and the ends of delays in delay time.");
 

@@ -7,9 +7,9 @@ import static dev.penstock.broker.engine.delivery.ReceiveRequest.MAX_VISIBILITY_
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.penstock.broker.engine.delivery.ReceiptRule;
 import dev.penstock.broker.engine.delivery.ItemOutcome;
 import dev.penstock.broker.engine.delivery.ReceiptResults;
+import dev.penstock.broker.engine.delivery.ReceiptRule;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.ResponseForm;
