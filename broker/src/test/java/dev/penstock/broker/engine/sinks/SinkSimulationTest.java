@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
@@ -19,6 +20,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.testkit.Seed;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +121,9 @@ class SinkSimulationTest {
                     new GroupConfig.Builder()
                             .ordering(ordering)
                             .tables(List.of("public.orders"))
-                            .maxDeliveries(maxDeliveries),
+                            .maxDeliveries(maxDeliveries)
+                            .build()
+                            .withSettings(TaggedFields.NONE.with(GroupConfig.SINK_TAG, "\"kafka\"".getBytes(UTF_8))),
                     new SinkLimits(
                             1 + random.nextInt(20),
                             1 << 20,
