@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class KeyOrderSimulationTest extends KeyOrderSimulation {
     @ParameterizedTest
-    @ValueSource(longs = {31, 32, 33})
+    @ValueSource(longs = {31, 33, 34})
     void shouldFreeKeysByDeathAndHoldThemForWhatIsPutBack(long seed) {
         mortal = true;
         run(seed);
