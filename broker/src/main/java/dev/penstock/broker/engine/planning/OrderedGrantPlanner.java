@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DelayPlan;
@@ -120,8 +121,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         this.versions = isRows ? new RowVersions(view, group, filter, values, batches, end, nowMillis) : null;
         this.earlierVersions = isRows ? new RowVersions(view, group, filter, values, batches, end, nowMillis) : null;
         this.blocksTables = Feature.BLOCKED_TABLES.isIn(view.featureLevel())
-                && group.config().queue().isEmpty()
-                && !group.config().isSink();
+                && ConsumerKind.ofConfig(group.config()) == ConsumerKind.GROUP;
         blocked.trimmedTo(Math.max(stream.earliest(), group.startOffset()));
         this.ready = new ReadyMessages(view, group, readyCursor, nowMillis);
         this.held = group.leased() - acks.size();
