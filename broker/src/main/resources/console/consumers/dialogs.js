@@ -14,6 +14,7 @@ import {useGuard} from '../ui/guard.js';
 import {component, h} from '../ui/h.js';
 import {loaded, notice} from '../ui/layout.js';
 import {preferences} from '../ui/preferences.js';
+import {prose} from '../ui/text.js';
 import {filterFields, FilterTrial, tidy} from './filter.js';
 import {useRisks} from './risks.js';
 import {TransformFields, TransformTrial} from './transform.js';
@@ -54,7 +55,7 @@ export const Seek = component(({group}) => {
     read.error && loaded(read, () => null),
     typeof to === 'object' && 'time' in to && h('p.hint', `That is ${zonedTime(to.time, utc)}.`),
     to && loaded(preview, (seek) => notice(skips || seek.warnings ? 'warn' : 'info', h('strong', seekText(seek)),
-        seek.warnings?.map((warning) => h('p', sentence(warning))),
+        seek.warnings?.map((warning) => h('p', prose(sentence(warning)))),
         h('p', seekEffects(group)))));
 });
 
@@ -117,7 +118,7 @@ const orderField = (group, value, onChange) => group.ordering === 'none' && can(
 /** @param {Api.Group} group @param {Api.Filter} filter the new one */
 const filterEffects = (group, filter) => [
     tidy(group.filter).tables && !filter.tables && notice('warn', `No table is ticked, so this change lets ${group.name} get all tables.`),
-    h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.',
+    h('p.hint', 'A new filter applies to unread events, and drops the waiting messages that it excludes. For older events, seek back.',
         group.delivery === 'sink' && ' A sink that keeps rows reads its tables again when the condition on them changes.'),
 ];
 

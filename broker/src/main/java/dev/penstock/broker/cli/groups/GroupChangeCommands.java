@@ -85,7 +85,7 @@ final class GroupChangeCommands {
     @Command(
             name = "update",
             description =
-                    "Changes the given settings of a group. A new filter applies to events that the group has not read yet."
+                    "Changes the given settings of a group. A new filter applies to all that the group has not acknowledged yet."
                             + " --transform changes the parts that it names, and options such as --exclude add to the transform.",
             footer = {"", "Example: penstock groups update workers --visibility-timeout 1m"})
     static final class Update extends ClientCommand.OfGroup implements Runnable {

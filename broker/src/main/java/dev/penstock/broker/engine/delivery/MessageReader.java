@@ -85,7 +85,7 @@ final class MessageReader {
      */
     record Failed(String reason, String error, Optional<UnsentValue> unsent) implements Read {}
 
-    /** A redriven dead letter that the corrected filter does not select. */
+    /** A message of a former filter that the present one does not select. */
     record Excluded() implements Read {}
 
     /** An update in whose place the group gets a later change. See {@link LaterChanges}. */
@@ -137,7 +137,12 @@ final class MessageReader {
                                 later,
                                 event.get(),
                                 shared,
-                                MessageVerdicts.of(view, group, filter, event.get()),
+                                MessageVerdicts.of(
+                                        view,
+                                        group,
+                                        filter,
+                                        event.get(),
+                                        offset < group.readPosition() || ReplayedOffset.isReplayed(offset)),
                                 origin(view, group, event.get()),
                                 orders.apply(event.get()),
                                 deliveries > 1 && view.mayHaveExpired(group, offset),

@@ -371,6 +371,20 @@ public final class GroupFilter {
                 && (where == null || new ValueFilter(this, ValueFilter.BUDGET).matches(batch, i));
     }
 
+    /**
+     * Returns whether the table of a message that the group already has is still selected. Any name that the table has had counts, because a
+     * dead letter is stored at another offset. The filter of a queue never changes.
+     */
+    boolean namesTable(LogBatch batch, int i) {
+        return selectsAll
+                || queue != null
+                || wants(batch.header().subjects().get(batch.columns().subject(i)), batch.names(), 0, Long.MAX_VALUE);
+    }
+
+    boolean namesTableAndAction(LogBatch batch, int i) {
+        return namesTable(batch, i) && (queue != null || wants(batch.columns().action(i)) || beginsBackfill(batch, i));
+    }
+
     /** Whether an event of the subject can match at all, at one of these offsets. */
     boolean wants(EventSubject subject, StreamNames stream, long from, long to) {
         return switch (subject.kind()) {

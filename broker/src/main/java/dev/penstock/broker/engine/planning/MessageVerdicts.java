@@ -2,7 +2,9 @@ package dev.penstock.broker.engine.planning;
 
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.FilterResult.Verdict;
+import dev.penstock.storage.json.WithheldChanges;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
 
@@ -22,20 +24,75 @@ public final class MessageVerdicts {
 
     private MessageVerdicts() {}
 
-    /**
-     * A message that has failed becomes a dead letter. Only a redriven one that the filter could not decide before may turn out not to
-     * match, and is then discarded. The filter does not apply to the dead letters of other groups, unless their own filter has failed on them.
-     */
+    /** Judges a dead letter, or an event that this filter has just selected. */
     public static FilterResult of(MachineView view, GroupState group, GroupFilter filter, GroupEvent event) {
+        return of(view, group, filter, event, /* hasWaited= */ false);
+    }
+
+    /**
+     * A message that has failed becomes a dead letter, and one that the present filter excludes is discarded. The filter does not apply to the
+     * dead letters of other groups, unless their own filter has failed on them.
+     *
+     * @param hasWaited whether an earlier plan or a replay may have selected it
+     */
+    public static FilterResult of(
+            MachineView view, GroupState group, GroupFilter filter, GroupEvent event, boolean hasWaited) {
         DeadLetter letter = event.deadLetter().orElse(null);
         if (letter != null && view.deadLetters().isOfAnotherGroup(letter, group)) {
             return letter.reason().equals(DeadLetter.FILTER_FAILED) ? ofUndecided(filter, event) : SEND;
         }
-        if (letter != null && letter.reason().equals(DeadLetter.FILTER_FAILED) && excludes(filter, event)) {
+        if (letter != null && isExcluded(group, filter, event, letter)) {
+            return DISCARD;
+        }
+        boolean mayBeOutdated = letter == null && hasWaited && group.planVersion() > group.generation();
+        if (mayBeOutdated && !filter.namesTableAndAction(event.batch(), event.index())) {
             return DISCARD;
         }
         FilterResult result = filter.evaluate(event.batch(), event.index());
-        return result.verdict() == Verdict.FAILED ? result : SEND;
+        return mayBeOutdated || result.verdict() == Verdict.FAILED ? result : SEND;
+    }
+
+    /**
+     * A dead letter is stored as its consumer has got it. If that is not the event of the stream, only its table and its row can be judged. A
+     * reader with removals gets each delete, because it may hold the row from a former filter.
+     */
+    private static boolean isExcluded(GroupState group, GroupFilter filter, GroupEvent event, DeadLetter letter) {
+        if (letter.reason().equals(DeadLetter.FILTER_FAILED)) {
+            return excludes(filter, event);
+        }
+        if (group.changedWallMillis() < letter.firstDeliveredWallMillis()) {
+            return false;
+        }
+        LogBatch batch = event.batch();
+        int i = event.index();
+        Action action = batch.columns().action(i);
+        boolean removes = filter.removals().isPresent();
+        if (removes && action == Action.DELETE) {
+            return !filter.namesTable(batch, i);
+        }
+        if (removes && action == Action.INSERT && batch.columns().keyHash(i) == 0) {
+            return !filter.namesTable(batch, i) || excludesRow(filter, event);
+        }
+        if (!filter.namesTableAndAction(batch, i)) {
+            return true;
+        }
+        return switch (action) {
+            case UPDATE ->
+                WithheldChanges.stored(batch.valuesAt(i).unparsed()).isEmpty()
+                        ? excludesValues(filter, event)
+                        : excludesRow(filter, event);
+            case READ -> excludesValues(filter, event);
+            default -> filter.evaluate(batch, i).verdict() == Verdict.DOES_NOT_MATCH;
+        };
+    }
+
+    private static boolean excludesRow(GroupFilter filter, GroupEvent event) {
+        return filter.where()
+                .filter(where -> !where.rowCondition()
+                        .mayHold(
+                                event.batch().valuesAt(event.index()),
+                                new ChangedRow(event.batch(), event.index()).after()))
+                .isPresent();
     }
 
     /** No filter has selected such an event yet, so it goes only to a group that could have read it from the stream. */
@@ -43,14 +100,19 @@ public final class MessageVerdicts {
         return excludes(filter, event) ? FOREIGN : filter.evaluate(event.batch(), event.index());
     }
 
-    /** It asks the expression itself, because the filter also selects a row that has left it, and a dead letter is sent as it is. */
     private static boolean excludes(GroupFilter filter, GroupEvent event) {
         LogBatch batch = event.batch();
         int i = event.index();
         return !filter.subjects(batch)[batch.columns().subject(i)]
                 || !filter.wants(batch.columns().action(i))
-                || filter.where()
-                        .filter(where -> where.evaluate(batch.valuesAt(i)).verdict() == Verdict.DOES_NOT_MATCH)
-                        .isPresent();
+                || excludesValues(filter, event);
+    }
+
+    /** It asks the expression itself, because the filter also selects a row that has left it, and a dead letter is sent as it is. */
+    private static boolean excludesValues(GroupFilter filter, GroupEvent event) {
+        return filter.where()
+                .filter(where ->
+                        where.evaluate(event.batch().valuesAt(event.index())).verdict() == Verdict.DOES_NOT_MATCH)
+                .isPresent();
     }
 }

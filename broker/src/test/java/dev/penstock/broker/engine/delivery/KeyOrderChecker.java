@@ -4,6 +4,7 @@ import dev.penstock.broker.engine.events.KeyedEvents;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Checks the responses of an ordered group against the log alone, without the planner's or the machine's rules. */
 final class KeyOrderChecker {
@@ -12,6 +13,8 @@ final class KeyOrderChecker {
     private final Set<Integer> delivered = new HashSet<>();
     private final Set<Integer> settled = new HashSet<>();
     private final Set<Integer> soughtPast = new HashSet<>();
+    private final Set<Integer> mayBeDiscarded = new HashSet<>();
+    private Predicate<KeyedEvents.Seen> selected = _ -> true;
     private boolean filtersChange;
     private boolean rowsOnly;
     private int earliest;
@@ -46,6 +49,12 @@ final class KeyOrderChecker {
     /** From now on truncates and the table of customers may be left out at times. */
     void filtersChange() {
         filtersChange = true;
+    }
+
+    /** The group delivers only what its new filter selects, and may discard the other messages that it has. */
+    void filterChanged(Predicate<KeyedEvents.Seen> selects) {
+        selected = selects;
+        delivered.stream().filter(offset -> !selects.test(events.get(offset))).forEach(mayBeDiscarded::add);
     }
 
     /** Whether the event must be delivered, under any of the group's filters. */
@@ -121,7 +130,8 @@ final class KeyOrderChecker {
         Set<Integer> before = new HashSet<>();
         for (int offset : response) {
             require(!settled.contains(offset), "settled stays settled: event " + offset);
-            require(matches(offset), "the filter matches event " + offset);
+            require(matches(offset) && selected.test(events.get(offset)), "the filter matches event " + offset);
+            mayBeDiscarded.remove(offset);
             require(!soughtPast.contains(offset), "event " + offset + " was sought past");
             if (!delivered.add(offset)) {
                 redelivered++;
@@ -154,6 +164,7 @@ final class KeyOrderChecker {
         return settled.contains(earlier)
                 || before.contains(earlier)
                 || soughtPast.contains(earlier)
+                || mayBeDiscarded.contains(earlier)
                 || earlier < earliest
                 || (mayBeLeftOut(earlier) && !delivered.contains(earlier));
     }

@@ -139,7 +139,8 @@ class KeyOrderSimulation {
             step(random, events, groups);
         }
         if (changes) {
-            change(groups, new GroupChange.Builder().paused(false).filter(ALL));
+            changeFilter(groups, ALL);
+            change(groups, new GroupChange.Builder().paused(false));
         }
         if (live) {
             grantedWithAppend = groups.service()
@@ -316,8 +317,15 @@ class KeyOrderSimulation {
         } else if (dice < 6) {
             change(groups, new GroupChange.Builder().paused(random.nextBoolean()));
         } else {
-            change(groups, new GroupChange.Builder().filter(FILTERS.get(random.nextInt(FILTERS.size()))));
+            changeFilter(groups, FILTERS.get(random.nextInt(FILTERS.size())));
         }
+    }
+
+    private void changeFilter(SteppedGroups groups, EventFilter filter) {
+        takeWhatIsOnItsWay(groups);
+        change(groups, new GroupChange.Builder().filter(filter));
+        checker.filterChanged(event -> filter.tables().contains("public." + event.table())
+                && (!event.truncate() || filter.actions().contains("truncate")));
     }
 
     private static void change(SteppedGroups groups, GroupChange.Builder change) {

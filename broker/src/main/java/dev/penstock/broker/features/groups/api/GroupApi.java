@@ -133,7 +133,8 @@ record GroupApi(
                         .onLeader(Repeat.SAFE),
                 API.patch(ONE, Access.admin())
                         .named("updateGroup", """
-                                Change the given settings. A new filter or mode applies from `scan` on. `stream` \
+                                Change the given settings. A new filter or mode applies from `scan` on, and the group drops \
+                                the unacknowledged messages that it excludes. `stream` \
                                 and `key_columns` cannot be changed. A `transform` keeps the parts that \
                                 the request does not name, and `{}` removes all. An empty `dead_letter_group` \
                                 removes it.""")
