@@ -177,7 +177,7 @@ final class AcknowledgeHandler {
             return new Reply.Rejected(
                     Reply.Rejection.NOT_AVAILABLE, "expected an unsettled message at offset " + c.offset());
         }
-        messages.settle(entry, group, row);
+        messages.discard(entry, group, row);
         new GroupPasts(state).failed(entry, group, c.offset());
         // The message may have held the last place in flight.
         entry.freedGroups.add(group.id);

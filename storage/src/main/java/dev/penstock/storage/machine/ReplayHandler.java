@@ -3,6 +3,7 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.command.ReplayCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Replay;
@@ -13,6 +14,7 @@ import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.table.FillTable;
+import dev.penstock.storage.table.ReplayOutcomeTable;
 import dev.penstock.storage.table.ReplayTable;
 import java.util.List;
 import java.util.Objects;
@@ -60,6 +62,9 @@ final class ReplayHandler {
                     Stream.concat(Stream.of(last), ReplayTable.earlier(entry.tx, group.id).stream())
                             .limit(Replay.MAX_EARLIER)
                             .toList());
+        }
+        if (state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+            ReplayOutcomeTable.begin(entry.tx, group.id, entry.index);
         }
         long logFrom = Math.max(c.from(), stream.earliest());
         boolean followsTrims = c.from() >= 0 && c.request().start() instanceof StartPosition.Earliest;

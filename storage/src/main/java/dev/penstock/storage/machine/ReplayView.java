@@ -3,7 +3,9 @@ package dev.penstock.storage.machine;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.ReplayOutcomes;
 import dev.penstock.storage.model.ReplayedOffset;
+import dev.penstock.storage.table.ReplayOutcomeTable;
 import dev.penstock.storage.table.ReplayTable;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,11 @@ public final class ReplayView {
     public List<Replay> of(int groupId) {
         return Stream.concat(newest(groupId).stream(), ReplayTable.earlier(view, groupId).stream())
                 .toList();
+    }
+
+    /** Returns nothing for a replay that began at a feature level without these counts. */
+    public Optional<ReplayOutcomes> outcomes(Replay replay) {
+        return ReplayOutcomeTable.get(view, replay);
     }
 
     /** Returns the replays of all groups that are being prepared or run. */

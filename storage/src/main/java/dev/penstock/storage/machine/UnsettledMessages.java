@@ -14,6 +14,7 @@ import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.ReplayOutcomes;
 import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
@@ -24,6 +25,7 @@ import dev.penstock.storage.table.DueTable;
 import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.ReadyTable;
+import dev.penstock.storage.table.ReplayOutcomeTable;
 import dev.penstock.storage.table.UnsettledKeyTable;
 import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -265,6 +268,7 @@ final class UnsettledMessages {
         boolean isRetired = keepsFailedJobs(group)
                 && !group.isLastDelivery(exhausted.message().deliveries());
         String reason = error.flatMap(ErrorTable.Row::reason).orElse(isRetired ? DeadLetter.RETENTION : dead.reason());
+        countInReplay(entry, group, exhausted, ReplayOutcomes::withDeadLetter);
         takeOut(entry, group, exhausted);
         DeadLetter deadLetter = deadLetters.store(entry, group, exhausted.message(), dead.batch(), header, reason);
         error.ifPresent(row -> ErrorTable.put(entry.tx, ErrorTable.key(deadLetter), row.error()));
@@ -319,6 +323,19 @@ final class UnsettledMessages {
         takeOut(entry, group, prior);
         if (RedrivenOffset.isRedriven(prior.message().offset())) {
             deadLetters.dropRedriven(entry, group.id, prior.message().offset());
+        }
+    }
+
+    /** Settles a message that no consumer has acknowledged. */
+    void discard(ApplyContext entry, Group group, Stored prior) {
+        countInReplay(entry, group, prior, ReplayOutcomes::withDiscard);
+        settle(entry, group, prior);
+    }
+
+    private static void countInReplay(
+            ApplyContext entry, Group group, Stored row, UnaryOperator<ReplayOutcomes> count) {
+        if (isReplayed(row.message()) && group.isReplaying()) {
+            ReplayOutcomeTable.change(entry.tx, Objects.requireNonNull(group.replay()), count);
         }
     }
 

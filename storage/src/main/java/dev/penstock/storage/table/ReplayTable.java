@@ -52,7 +52,10 @@ public final class ReplayTable {
 
     /** Deletes the replays of a deleted group, if there are any. */
     public static void delete(Transaction tx, int groupId) {
-        for (byte[] key : List.of(RowKey.of(RowKey.REPLAY, groupId), RowKey.of(RowKey.EARLIER_REPLAYS, groupId))) {
+        for (byte[] key : List.of(
+                RowKey.of(RowKey.REPLAY, groupId),
+                RowKey.of(RowKey.EARLIER_REPLAYS, groupId),
+                RowKey.of(RowKey.REPLAY_OUTCOMES, groupId))) {
             if (tx.get(ColumnFamily.STATE, key) != null) {
                 tx.deleteExisting(ColumnFamily.STATE, key);
             }

@@ -62,6 +62,7 @@ final class RowKey {
     static final int REPLAY = 0x37;
     static final int EARLIER_REPLAYS = 0x38;
     static final int SOURCE_DEFINITION = 0x39;
+    static final int REPLAY_OUTCOMES = 0x3c;
     static final int OUTAGES = 0x3d;
 
     /** Value of a row whose key says everything. */

@@ -22,6 +22,7 @@ import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.ReplayOutcomes;
 import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
@@ -162,6 +163,38 @@ class ReplaysTest {
 
         assertThat(replay().state()).isEqualTo(Replay.State.FAILED);
         assertThat(f.group("g").unsettledRows()).isZero();
+    }
+
+    @Test
+    void shouldCountTheMessagesThatNobodyHasAcknowledged() {
+        f.apply(new Command.RaiseFeatureLevel(12));
+        f.maxDeliveries("g", 1);
+        long id = start(Replay.Way.RANGE_ONLY);
+        feed(id, 2, false);
+
+        f.apply(new Command.Discard(1, f.group("g").generation(), FIRST));
+        f.restart();
+        f.nack("g", f.retry("g", LEASE_MILLIS, SECOND), 0);
+        f.moveToDeadLetters("g", SECOND);
+        Replay first = replay();
+        long next = start(Replay.Way.RANGE_ONLY);
+
+        try (MachineView view = f.machine.openView()) {
+            assertThat(view.replays().outcomes(first)).contains(new ReplayOutcomes(id, 1, 1));
+            assertThat(view.replays().outcomes(replay())).contains(new ReplayOutcomes(next, 0, 0));
+        }
+    }
+
+    @Test
+    void shouldHaveNoCountsForAReplayFromBeforeTheirFeatureLevel() {
+        feed(start(Replay.Way.RANGE_ONLY), 2, false);
+        f.apply(new Command.Discard(1, f.group("g").generation(), FIRST));
+        f.apply(new Command.RaiseFeatureLevel(12));
+        f.apply(new Command.Discard(1, f.group("g").generation(), SECOND));
+
+        try (MachineView view = f.machine.openView()) {
+            assertThat(view.replays().outcomes(replay())).isEmpty();
+        }
     }
 
     @Test
