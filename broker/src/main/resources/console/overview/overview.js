@@ -49,7 +49,8 @@ const sourcesCard = ({sources}, stats) => card({title: 'Sources', flush: true, a
 
 /** @param {Api.Cluster['workers'][number]} worker */
 function workerLink({kind, name}) {
-    const address = kind === 'backfill' ? pageOf('source', name.replace(/\/\d+$/, '')) : pageOf(kind === 'fill' ? 'stream' : kind, name);
+    const subject = kind === 'fill' ? 'stream' : kind === 'replay' ? 'group' : kind === 'backfill' ? 'source' : kind;
+    const address = pageOf(subject, kind === 'backfill' ? name.replace(/\/\d+$/, '') : name);
     return address && nameLink(address, `${kind} ${name}`);
 }
 

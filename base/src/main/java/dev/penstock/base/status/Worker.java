@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Something that has to finish work.
  *
- * @param name for a backfill that of its source
+ * @param name for a backfill that of its source, and for a replay that of its group
  * @param backfill the number of a backfill, else 0
  */
 public record Worker(Kind kind, String name, long backfill) {
@@ -21,7 +21,8 @@ public record Worker(Kind kind, String name, long backfill) {
         SINK,
         DOCUMENTS,
         TIMER,
-        FILL;
+        FILL,
+        REPLAY;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -53,8 +53,7 @@ public final class AlertRules {
         state.backups()
                 .filter(any -> !state.paused())
                 .ifPresent(backups -> findings.addAll(BackupRules.evaluate(view, backups)));
-        findings.addAll(WorkRules.evaluate(waits, state, findings));
-        return findings.stream()
+        return WorkRules.addedTo(findings, waits, state).stream()
                 .map(finding -> FitnessRules.explained(view, finding))
                 .toList();
     }

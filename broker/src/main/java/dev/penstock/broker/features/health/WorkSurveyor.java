@@ -7,6 +7,7 @@ import dev.penstock.broker.features.archives.FillWork;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.documents.DocumentWork;
 import dev.penstock.broker.features.groups.GroupWork;
+import dev.penstock.broker.features.replay.ReplayWork;
 import dev.penstock.broker.features.sources.BackfillWork;
 import dev.penstock.broker.features.sources.SourceWork;
 import dev.penstock.broker.features.verification.CopyWork;
@@ -55,6 +56,7 @@ public final class WorkSurveyor {
             return all;
         }
         all.addAll(FillWork.of(view));
+        all.addAll(ReplayWork.of(view));
         Set<String> read = new HashSet<>();
         for (DueWork source : sources.of(view, wallMillis)) {
             String name = source.lane().worker().name();

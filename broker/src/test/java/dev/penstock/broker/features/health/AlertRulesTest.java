@@ -218,7 +218,7 @@ class AlertRulesTest {
             wait = wait.next(CopyWork.of(Copies.filling(), second % 20).orElseThrow(), 1_000);
         }
 
-        assertThat(WorkRules.evaluate(List.of(wait), StateSurvey.EMPTY, List.of()))
+        assertThat(WorkRules.addedTo(List.of(), List.of(wait), StateSurvey.EMPTY))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.summary().whole())
                         .endsWith("no further with the existing rows for 2 minutes."));

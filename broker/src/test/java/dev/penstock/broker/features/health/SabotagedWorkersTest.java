@@ -39,14 +39,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SabotagedWorkersTest {
 
     private static final Map<Kind, String> WARNINGS = Map.of(
-            Kind.SOURCE, "source_lagging main",
-            Kind.BACKFILL, "work_stalled main",
-            Kind.GROUP, "work_stalled group",
-            Kind.WEBHOOK, "work_stalled webhook",
-            Kind.SINK, "work_stalled sink",
-            Kind.DOCUMENTS, "documents_stalled order_docs",
-            Kind.TIMER, "timer_late unpaid",
-            Kind.FILL, "work_stalled main.replay");
+            Kind.SOURCE,
+            "source_lagging main",
+            Kind.BACKFILL,
+            "work_stalled main",
+            Kind.GROUP,
+            "work_stalled group",
+            Kind.WEBHOOK,
+            "work_stalled webhook",
+            Kind.SINK,
+            "work_stalled sink",
+            Kind.DOCUMENTS,
+            "documents_stalled order_docs",
+            Kind.TIMER,
+            "timer_late unpaid",
+            Kind.FILL,
+            "work_stalled main.replay",
+            Kind.REPLAY,
+            "work_stalled group");
 
     /** What a worker does in each second instead of its work. */
     private final Map<Kind, Runnable> sabotage = new HashMap<>();
@@ -193,6 +203,20 @@ class SabotagedWorkersTest {
 
         pass(1, () -> assertThat(warnings()).containsExactly("source_lagging main"));
         assertThat(lagSeconds(Kind.SOURCE)).isBetween(177.0, 183.0);
+    }
+
+    @Test
+    void shouldTellOfAReplayInTheAlertOfItsGroup() {
+        start(GroupConfig.defaults());
+        sabotage.putAll(Map.of(Kind.REPLAY, () -> {}, Kind.GROUP, workers::askInVain));
+
+        pass(4, () -> {});
+
+        assertThat(monitor.alerts().alerts())
+                .filteredOn(alert -> alert.subject().name().equals("group"))
+                .singleElement()
+                .asString()
+                .contains("has not handed out", "holds the stream", "`penstock replay group --cancel`");
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.FillCommand;
+import dev.penstock.storage.command.ReplayCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillWait;
@@ -30,6 +31,7 @@ import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
@@ -96,6 +98,7 @@ final class SimulatedWorkers implements AutoCloseable {
                 1, DocumentScenes.timer(false).stored().definition(), false));
         Fill range = new Fill("history", 0, 1_000_000, start, 0, TaggedFields.NONE);
         apply(new FillCommand.BeginFill(FILLED, read(view -> view.numbering(1)), 0, range));
+        replayAnew();
     }
 
     void apply(Command command) {
@@ -129,6 +132,7 @@ final class SimulatedWorkers implements AutoCloseable {
             case DOCUMENTS -> build("order_docs", true);
             case TIMER -> build("unpaid", true);
             case FILL -> fill(archived);
+            case REPLAY -> replayAnew();
         }
     }
 
@@ -146,6 +150,7 @@ final class SimulatedWorkers implements AutoCloseable {
             case DOCUMENTS -> build("order_docs", false);
             case TIMER -> build("unpaid", false);
             case FILL -> fill(new byte[0]);
+            case REPLAY -> feedNothing();
         }
     }
 
@@ -201,6 +206,26 @@ final class SimulatedWorkers implements AutoCloseable {
     private void fill(byte[] batch) {
         StreamState stream = read(view -> view.stream(FILLED).orElseThrow());
         apply(new FillCommand.AppendFilled(stream.id(), stream.end(), List.of(), new long[0], batch));
+    }
+
+    private void replayAnew() {
+        read(view -> view.replays().newest(1))
+                .ifPresent(
+                        last -> apply(new ReplayCommand.EndReplay(1, last.id(), Replay.Status.of(Replay.State.DONE))));
+        StartPosition any = new StartPosition.Earliest();
+        long generation = read(view -> view.group(1).orElseThrow().generation());
+        apply(new ReplayCommand.BeginReplay(
+                1, generation, new Replay.Request(any, any, "", Replay.Way.TO_PRESENT, false), 0, 0));
+        apply(new ReplayCommand.PlanReplay(1, replayId(), 0, 0, 0, 0, 0));
+    }
+
+    private void feedNothing() {
+        long planVersion = read(view -> view.group(1).orElseThrow().planVersion());
+        apply(new ReplayCommand.FeedReplay(1, replayId(), planVersion, 0, 0, new long[0], List.of(), false));
+    }
+
+    private long replayId() {
+        return read(view -> view.replays().newest(1).orElseThrow().id());
     }
 
     private void write() {
