@@ -37,6 +37,8 @@ it('should not say that something runs whose response shows that it does not', (
         outcomes.documentsState(some({state: 'broken'}), ''), outcomes.destinationSaved(some({state: 'disabled'}), 'endpoint'),
         outcomes.sought('a', some({to: '9', until: '5', events: 0})), outcomes.replayState('a', some({state: 'filling'})),
         outcomes.leadershipMoved('n2', some({state: 'done', leader: 'n3'})),
+        outcomes.sought('a', some({to: '9', warnings: ['it skips']})),
+        outcomes.replayState('a', some({state: 'cancelled', warnings: ['it has ended early']})),
     ];
     assert.deepEqual(statements.map(said).filter((text) => text.startsWith('good')), []);
 });

@@ -88,15 +88,25 @@ export const NewReplay = component(({group}) => {
 });
 
 /** @param {Api.Replay} replay */
+const hasUnacknowledged = ({settled, acknowledged = settled}) => acknowledged < settled;
+
+/** @param {Api.Replay} replay @returns {Status} */
+const statusOf = (replay) => (replay.state === 'done' && hasUnacknowledged(replay) ? {tone: 'warn', word: 'Not all acknowledged'}
+    : {...STATES[replay.state], ...(replay.state === 'cancelled' && replay.warnings && {tone: 'warn'})});
+
+/** @param {Api.Replay} replay */
 function progress(replay) {
-    const {state, events, sent, settled, failure} = replay;
+    const {state, events, sent, settled, failure, warnings = []} = replay;
     const text = sent > events || (replay.to_present && replay.changed_rows > 0)
         ? `${count(settled)} settled, of ${counted(events, 'event')} and the later changes of their rows`
         : `${count(settled)} of ${counted(events, 'event')} settled`;
     return [
         state !== 'filling' && text,
+        hasUnacknowledged(replay) && ` (${count(replay.acknowledged ?? 0)} acknowledged,`
+            + ` ${counted(replay.dead_letters ?? 0, 'dead letter')} and ${count(replay.discarded ?? 0)} discarded)`,
         state === 'running' && meter(settled / Math.max(events, sent), 'Progress of the replay'),
         failure && h('span.error', prose(sentence(failure))),
+        warnings.map((warning) => h('p', prose(sentence(warning)))),
     ];
 }
 
@@ -115,7 +125,7 @@ export const Replays = component(({group}) => {
     const replays = useQuery(queries.replays(group), {everyMillis: 2000}).data?.replays ?? [];
     return replays.length > 0 && card({title: 'Replays', flush: true}, table('Replays', replays, ({id}) => String(id), [
         {title: 'Range', cell: ({state, start, until}) => `From ${offset(start)}${state === 'filling' ? '' : ` until ${offset(until)}`}`},
-        {title: 'State', cell: ({state}) => mark(STATES[state])},
+        {title: 'State', cell: (replay) => mark(statusOf(replay))},
         {title: 'Progress', kind: 'wide', cell: progress},
         {title: 'Started', cell: (replay) => Time({at: replay.started_at})},
         {title: 'Actions', kind: 'buttons', cell: (replay) => isActive(replay) && cancelButton(group, replay)},

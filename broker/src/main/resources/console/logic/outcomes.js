@@ -89,13 +89,22 @@ export function consumed(received, acknowledged) {
 }
 
 /** @param {string} group @param {Api.Seek} seek @returns {Statement} */
-export const sought = (group, {to, until, events}) => (until && events === 0
-    ? note(`${group} is at its end, and gets no more events.`)
-    : `${group} continues at offset ${offset(to)}${until ? `, and ends before offset ${offset(until)}` : ''}.`);
+export function sought(group, {to, until, events, warnings}) {
+    const isAtEnd = until && events === 0;
+    const text = isAtEnd ? `${group} is at its end, and gets no more events.`
+        : `${group} continues at offset ${offset(to)}${until ? `, and ends before offset ${offset(until)}` : ''}.`;
+    if (warnings) {
+        return warning(text, warnings.map(sentence).join(' '));
+    }
+    return isAtEnd ? note(text) : text;
+}
 
 /** @param {string} group @param {Api.Replay} replay @returns {Statement} */
-export function replayState(group, {state, events, failure}) {
+export function replayState(group, {state, events, failure, warnings}) {
     const subject = `The replay into ${group}`;
+    if (warnings && state !== 'failed') {
+        return warning(`${subject} ${state === 'done' ? 'has ended already' : 'is cancelled'}.`, warnings.map(sentence).join(' '));
+    }
     switch (state) {
         case 'failed': return warning(`${subject} has failed.`, failure);
         case 'cancelled': return `${subject} is cancelled.`;

@@ -75,9 +75,13 @@ public final class Replays {
      * @param changedRows the number of rows of the range that had a later change when the replay began
      * @param changedRowsPartial whether that is only a lower bound, because retention has deleted some of the later changes
      * @param toPresent whether it also repeats these later changes, so that {@code sent} can exceed {@code events}
-     * @param settled the number of sent messages that are acknowledged or dead letters
+     * @param settled the number of sent messages that are acknowledged, dead letters or discarded
      * @param startedAt ISO 8601; null for a dry run
      * @param failure why it has failed, or why it gets no further with the archive
+     * @param acknowledged the settled messages that a consumer has acknowledged; null like the next two if it began below feature level 12
+     * @param deadLetters those that have become dead letters
+     * @param discarded those that an operator has discarded, or that a changed filter has excluded
+     * @param warnings about rows that it can have left in old states, with the command that corrects them
      */
     public record Replay(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
@@ -96,7 +100,27 @@ public final class Replays {
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String startedAt,
 
-            @Nullable String failure) {
+            @Nullable String failure,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long acknowledged,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long deadLetters,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long discarded,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+
+        public Replay {
+            warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        }
+
+        /** Returns the number of settled messages that are known to be dead letters or discarded. A replay with some is still {@code done}. */
+        public long unacknowledged() {
+            return acknowledged == null ? 0 : settled - acknowledged;
+        }
 
         /** True from its beginning until it is done, is cancelled or has failed. */
         public boolean active() {

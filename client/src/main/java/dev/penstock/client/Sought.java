@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param events number of events from {@code to} on, before the filter
  * @param matching what the group's filter selects; null unless it was a dry run
  * @param moved number of events between the two offsets, negative backwards; null unless a restore has made the offsets jump there
- * @param warnings about the gaps that the group has before it
+ * @param warnings about the gaps that the group has before it, and about rows that the seek can leave in old states
  * @param until the offset before which the group ends; null if it has no end
  */
 public record Sought(

@@ -20,5 +20,8 @@ public final class ExitCode {
     /** The backfill failed, or was canceled. Only with {@code backfill start --wait}. */
     public static final int BACKFILL_FAILED = 8;
 
+    /** The replay is done, but some of its messages have become dead letters or were discarded. */
+    public static final int UNACKNOWLEDGED = 9;
+
     private ExitCode() {}
 }

@@ -29,7 +29,12 @@ import picocli.CommandLine.Option;
             "Its live messages go on beside them. The range ends with what is stored now, unless you give --until, and it may lie in"
                     + " an archive. The command shows the progress, and the replay goes on if you end it. To move a group, use groups seek."
         },
-        footer = {"", "Example: penstock replay billing --at -2d --until -1d --dry-run"})
+        footer = {
+            "",
+            "Exit code 9: the replay is done, but some of its messages have become dead letters or were discarded.",
+            "",
+            "Example: penstock replay billing --at -2d --until -1d --dry-run"
+        })
 public final class ReplayCommand extends ClientCommand.OfGroup implements Runnable {
 
     /** The words of the API, as a shell completes them. */
@@ -178,6 +183,14 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
         if (replay.state().equals("failed")) {
             throw new CommandFailed(ExitCode.FAILURE, "the replay has failed: " + replay.failure(), "");
         }
+        if (!replay.active() && replay.unacknowledged() > 0) {
+            throw new CommandFailed(
+                    ExitCode.UNACKNOWLEDGED,
+                    "the replay is done, with " + ReplayProgress.outcomes(replay),
+                    Objects.equals(replay.deadLetters(), 0L)
+                            ? ""
+                            : "penstock dead-letters list " + group + " has their errors");
+        }
     }
 
     private void show() {
@@ -187,6 +200,7 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
         } else {
             ReplayProgress.print(session.out(), replays);
         }
+        replays.forEach(replay -> session.warn(replay.warnings()));
     }
 
     private void cancel() {
@@ -203,6 +217,7 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
         } else {
             ReplayProgress.print(session.out(), List.of(replay));
         }
+        session.warn(replay.warnings());
     }
 
     private String stream() {

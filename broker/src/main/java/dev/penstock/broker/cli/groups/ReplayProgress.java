@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** Shows how far replays have come. Stateless. */
 public final class ReplayProgress {
@@ -45,8 +46,17 @@ public final class ReplayProgress {
     }
 
     static void print(PrintWriter out, List<Replay> replays) {
-        TextTable table =
-                new TextTable("state", "start", "until", "events", "changed rows", "settled").below("failure");
+        TextTable table = new TextTable(
+                        "state",
+                        "start",
+                        "until",
+                        "events",
+                        "changed rows",
+                        "settled",
+                        "acknowledged",
+                        "dead letters",
+                        "discarded")
+                .below("failure");
         replays.forEach(one -> table.row(
                 one.state(),
                 one.start(),
@@ -54,8 +64,21 @@ public final class ReplayProgress {
                 ifCounted(one, one.events()),
                 ifCounted(one, changedRows(one)),
                 one.settled(),
+                ifKnown(one.acknowledged()),
+                ifKnown(one.deadLetters()),
+                ifKnown(one.discarded()),
                 Objects.requireNonNullElse(one.failure(), "")));
         table.print(out);
+    }
+
+    private static Object ifKnown(@Nullable Long count) {
+        return count == null ? "" : count;
+    }
+
+    static String outcomes(Replay replay) {
+        return replay.acknowledged() + " acknowledged, "
+                + Quantities.count(Objects.requireNonNullElse(replay.deadLetters(), 0L), "dead letter") + " and "
+                + replay.discarded() + " discarded";
     }
 
     private static Object changedRows(Replay replay) {
@@ -87,6 +110,7 @@ public final class ReplayProgress {
 
     private static String text(Replay replay) {
         return replay.state() + ": " + (replay.state().equals("filling") ? "it reads the range" : settled(replay))
+                + (replay.unacknowledged() == 0 ? "" : " (" + outcomes(replay) + ")")
                 + (replay.failure() == null ? "" : "; it waits, because " + replay.failure());
     }
 

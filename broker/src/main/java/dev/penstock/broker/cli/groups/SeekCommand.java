@@ -14,6 +14,7 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.Seek;
 import dev.penstock.client.Sought;
 import dev.penstock.client.StartAt;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -60,10 +61,12 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
         Optional<StartAt> last = until.position(session, this::stream);
         Seek seek = seek(position, last);
         PenstockClient client = session.client();
+        List<String> warned = List.of();
         if (!dryRun && consent.willAsk()) {
             GroupInfo before = client.group(group);
             Sought planned = client.seek(group, seek, true);
-            session.warn(planned.warnings());
+            warned = planned.warnings();
+            session.warn(warned);
             consent.ask("group '" + group + "', which has " + BacklogText.phrase(before) + ", would move from "
                     + planned.from() + " to " + planned.to() + ": " + effect(planned)
                     + matching(planned).map(text -> "; " + text).orElse("")
@@ -84,7 +87,7 @@ final class SeekCommand extends ClientCommand.OfGroup implements Runnable {
                     .row(group, sought.from(), sought.to(), sought.events())
                     .print(session.out());
         }
-        session.warn(sought.warnings());
+        session.warn(sought.warnings().equals(warned) ? List.of() : sought.warnings());
         end(sought).ifPresent(session.err()::println);
         if (dryRun) {
             matching(sought).ifPresent(session.err()::println);

@@ -19,8 +19,11 @@ import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** Moves the read positions of groups. Thread-safe, never blocks; futures complete exceptionally with {@link Refused} only. */
 public final class GroupSeeks {
@@ -54,23 +57,26 @@ public final class GroupSeeks {
                 return CompletableFuture.completedFuture(result(
                         view,
                         view.appliedIndex(),
-                        found,
+                        UnfinishedWork.of(view, found),
                         to,
                         end,
                         new Reply.SeekDone(0, found.readPosition(), target)));
             });
         }
-        return commands.onGroup(group, found -> command(found, to, end), (found, index, reply) -> {
+        AtomicReference<UnfinishedWork> before = new AtomicReference<>();
+        return commands.onGroup(group, found -> command(found, to, end, before), (_, index, reply) -> {
             Reply.SeekDone done = CommandExecutor.expect(Reply.SeekDone.class, reply);
             try (MachineView view = state.openView()) {
-                return result(view, index, found, to, end, done);
+                return result(view, index, Objects.requireNonNull(before.get()), to, end, done);
             }
         });
     }
 
-    /** It is the released command unless the end changes. */
-    private Command command(GroupState group, StartPosition to, TaggedFields end) {
+    /** It is the released command unless the end changes. It notes what the seek will drop. */
+    private Command command(
+            GroupState group, StartPosition to, TaggedFields end, AtomicReference<UnfinishedWork> before) {
         try (MachineView view = state.openView()) {
+            before.set(UnfinishedWork.of(view, view.group(group.id()).orElse(group)));
             GroupCommand.SeekGroup seek =
                     new GroupCommand.SeekGroup(group.id(), group.generation(), checked(view, group, to, end));
             return end.differingFrom(group.config().settings()).isEmpty()
@@ -98,10 +104,11 @@ public final class GroupSeeks {
     private SeekResult result(
             MachineView view,
             long index,
-            GroupState group,
+            UnfinishedWork before,
             StartPosition asked,
             TaggedFields end,
             Reply.SeekDone done) {
+        GroupState group = before.group();
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         long until = changed(group, end).endOffset();
         // The read position passes the events after the group's end, which it has not got.
@@ -113,7 +120,10 @@ public final class GroupSeeks {
                 done.to() - from,
                 Math.max(0, Math.min(until, stream.end()) - done.to()),
                 until == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(stream.shown(until)),
-                positions.warnings(view, stream, asked, done.to(), until));
+                Stream.concat(
+                                positions.warnings(view, stream, asked, done.to(), until).stream(),
+                                before.warning(view, done.to(), until).stream())
+                        .toList());
     }
 
     /**

@@ -20,6 +20,7 @@ import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.ReplayOutcomes;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import java.util.List;
@@ -86,7 +87,8 @@ public final class ReplayService implements AutoCloseable {
      * @param changedRows the rows of the range that had a later change when the replay began
      * @param changedRowsPartial whether that is a lower bound, because later changes that only an archive has were not read
      * @param sent the messages that the group has got, which with {@link ChangedRows#TO_PRESENT} can be more than {@code events}
-     * @param settled those of them that are acknowledged or dead letters
+     * @param settled those of them that are acknowledged, dead letters or discarded
+     * @param outcomes empty for a replay that began at a feature level without these counts
      * @param failure why it has failed, or why a fill gets no further
      */
     public record Description(
@@ -101,7 +103,9 @@ public final class ReplayService implements AutoCloseable {
             long sent,
             long settled,
             long startedWallMillis,
-            Optional<Failure> failure) {}
+            Optional<Failure> failure,
+            Optional<ReplayOutcomes> outcomes,
+            List<String> warnings) {}
 
     /** @param logIndex of the change */
     public record Result(Description replay, long logIndex) {}
@@ -283,7 +287,9 @@ public final class ReplayService implements AutoCloseable {
                 replay.progress().settled(),
                 replay.startedWallMillis(),
                 filled.flatMap(fills.task()::failure)
-                        .or(() -> Optional.of(replay.status().failure()).filter(failure -> !failure.isEmpty())));
+                        .or(() -> Optional.of(replay.status().failure()).filter(failure -> !failure.isEmpty())),
+                view.replays().outcomes(replay),
+                ReplayWarnings.of(view, replay));
     }
 
     private void refuseWaiting() {

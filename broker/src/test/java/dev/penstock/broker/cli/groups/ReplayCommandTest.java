@@ -102,6 +102,17 @@ class ReplayCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldNotSucceedWithMessagesThatNobodyHasAcknowledged() {
+        String counts = "{\"settled\":5,\"acknowledged\":2,\"dead_letters\":1,\"discarded\":2,\"warnings\":[\"old\"],";
+        api.responses(BEGIN, replay("done", 0).replace("{", counts));
+
+        CliRun run = run("replay", "g", "--at", "4");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.UNACKNOWLEDGED);
+        assertThat(run.err()).contains("warning: old", "2 acknowledged, 1 dead letter and 2 discarded");
+    }
+
+    @Test
     void shouldFailWithItsReplay() {
         api.responses(BEGIN, replay("filling", 0))
                 .responses("GET /v1/groups/g/replays", "{\"replays\":[" + replay("failed", 0) + "]}");

@@ -209,6 +209,80 @@ class ReplayedMessagesIT {
         }
     }
 
+    /** Returns the command that a warning names, without its quotes. */
+    private static String advice(String output) {
+        assertThat(output).contains("old states", "`penstock ");
+        return output.replaceFirst("(?s).*`penstock ([^`]*)`.*", "$1");
+    }
+
+    private List<Long> offsets(String group, int count) {
+        return take(group, count).stream()
+                .map(message -> Long.parseLong(message.event().offset()))
+                .toList();
+    }
+
+    private void awaitSent(String group, int count) {
+        await().atMost(TestCluster.TIMEOUT)
+                .until(() -> cluster.client().replays(group).list().getFirst().sent() == count);
+    }
+
+    @Test
+    void shouldNameTheRowsThatACancelLeavesUntilItsCommandHasCorrectedThem() {
+        run("groups create halted");
+        run("replay halted --no-wait --changed-rows to_present --at 0 --until 1");
+        assertThat(offsets("halted", 1)).containsExactly(0L);
+
+        String command = advice(run("replay halted --cancel"));
+
+        assertThat(advice(run("replay halted --show"))).isEqualTo(command);
+        run(command + " --no-wait");
+        assertThat(offsets("halted", 2)).containsExactly(0L, 3L);
+        awaitDone("halted");
+        assertThat(run("replay halted --show")).doesNotContain("warning");
+    }
+
+    @Test
+    void shouldNameTheRowsThatASeekLeaves() {
+        run("groups create moved --at 0");
+        take("moved", 1);
+        cluster.client().receive("moved", ReceiveOptions.upTo(1));
+
+        String planned = advice(run("groups seek moved --at 4 --dry-run"));
+        assertThat(advice(run("groups seek moved --at 4"))).isEqualTo(planned);
+        run(planned + " --no-wait");
+        assertThat(offsets("moved", 1)).containsExactly(1L);
+
+        String ended = run("groups seek moved --at 4");
+        assertThat(ended).contains("cancels the replay");
+        assertThat(advice(ended)).isEqualTo(planned);
+
+        assertThat(run(advice(run("groups seek moved --at 0 --until 1")))).doesNotContain("warning");
+        assertThat(offsets("moved", 4)).containsExactly(0L, 1L, 2L, 3L);
+    }
+
+    @Test
+    void shouldDropTheMessagesOfAReplayThatANarrowedFilterExcludesAndCountAllOutcomes() {
+        run("groups create narrowed --max-deliveries 1");
+        run("replay narrowed --no-wait --changed-rows range_only" + INSERTS);
+        awaitSent("narrowed", 3);
+
+        run("groups update narrowed --yes --where record.id!=1");
+
+        assertThat(offsets("narrowed", 1)).containsExactly(1L);
+        cluster.client()
+                .nack(
+                        "narrowed",
+                        cluster.client()
+                                .receive("narrowed", ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(20)))
+                                .receipts(),
+                        Duration.ZERO);
+        awaitDone("narrowed");
+        var replay = cluster.client().replays("narrowed").list().getFirst();
+        assertThat(List.of(replay.acknowledged(), replay.deadLetters(), replay.discarded()))
+                .containsOnly(1L);
+        assertThat(replay.warnings()).singleElement().asString().contains("not acknowledged 2 of 3");
+    }
+
     @Test
     void shouldCancelTheRunningReplay() {
         run("groups create regret");

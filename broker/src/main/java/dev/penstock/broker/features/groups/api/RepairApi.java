@@ -69,7 +69,9 @@ record RepairApi(GroupService groups, EventSearch search, ReaderPool readers, Re
 
             Optional<MatchingEvents> matching,
 
-            @Doc("Sentences about the gaps that the group has before it.") @JsonInclude(NON_EMPTY)
+            @Doc(
+                    "Sentences about the gaps that the group has before it, and about rows that the seek can leave in old states, with the command that corrects them.")
+            @JsonInclude(NON_EMPTY)
             List<String> warnings) {}
 
     @Doc("Only in a dry run. It counts the events that the group's filter selects.")

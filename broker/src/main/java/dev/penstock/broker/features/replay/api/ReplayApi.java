@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.replay.api;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.broker.features.replay.ReplayService;
 import dev.penstock.broker.features.streams.api.StartPositions;
@@ -17,6 +20,7 @@ import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.ReplayOutcomes;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,13 +91,31 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
             @Safe @Doc("The number of messages that the group has got.")
             long sent,
 
-            @Safe @Doc("Those of them that are acknowledged or dead letters.")
+            @Safe
+            @Doc(
+                    "Those of them that are acknowledged, dead letters or discarded. A replay is `done` when all are settled.")
             long settled,
+
+            @Safe
+            @Doc(
+                    "The settled messages that a consumer has acknowledged. A replay that began below feature level 12 lacks this count and the next two.")
+            Optional<Long> acknowledged,
+
+            @Safe @Doc("Those that have become dead letters.")
+            Optional<Long> deadLetters,
+
+            @Safe @Doc("Those that an operator has discarded, or that a changed filter has excluded.")
+            Optional<Long> discarded,
 
             @Safe Optional<Instant> startedAt,
 
             @Safe @Doc("Why it has failed, or why it gets no further with the archive.") @Nullable
-            Failure failure) {
+            Failure failure,
+
+            @Safe
+            @Doc("Sentences about rows that it can have left in old states, with the command that corrects them.")
+            @JsonInclude(NON_EMPTY)
+            List<String> warnings) {
 
         static Replay of(ReplayService.Description replay) {
             Optional<Long> id = replay.id().stream().boxed().findFirst();
@@ -108,8 +130,12 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
                     replay.way() == ReplayService.ChangedRows.TO_PRESENT,
                     replay.sent(),
                     replay.settled(),
+                    replay.outcomes().map(outcomes -> replay.settled() - outcomes.unacknowledged()),
+                    replay.outcomes().map(ReplayOutcomes::deadLetters),
+                    replay.outcomes().map(ReplayOutcomes::discarded),
                     id.map(_ -> Instant.ofEpochMilli(replay.startedWallMillis())),
-                    replay.failure().orElse(null));
+                    replay.failure().orElse(null),
+                    replay.warnings());
         }
     }
 
