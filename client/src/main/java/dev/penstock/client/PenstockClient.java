@@ -240,6 +240,11 @@ public final class PenstockClient {
         return new Replays(requests, group);
     }
 
+    /** Discards of many messages of a group or a webhook, by a filter and a range. */
+    public Discards discards(String group) {
+        return new Discards(requests, group);
+    }
+
     /** Sources of the cluster, and their backfills. */
     public Sources sources() {
         return new Sources(requests);

@@ -48,6 +48,11 @@ public final class Replays {
             return with("until", position.toJson());
         }
 
+        /** Repeats only the events that this filter selects too. Its parts are those of a group's filter, and an empty one does not narrow it. */
+        public Range matching(List<String> tables, List<String> actions, String where) {
+            return with("filter", filter(tables, actions, where));
+        }
+
         /** Names the archive sink that has the range. By default the stream's archive serves what the log has lost. */
         public Range inArchive(String sink) {
             return with("archive", sink);
@@ -71,7 +76,7 @@ public final class Replays {
      * @param id null for a dry run
      * @param state filling, running, done, cancelled or failed, and planned for a dry run
      * @param until the offset after the range
-     * @param events the number of events in the range that the group's filter selects
+     * @param events the number of events in the range that the group's filter and that of the range select
      * @param changedRows the number of rows of the range that had a later change when the replay began
      * @param changedRowsPartial whether that is only a lower bound, because retention has deleted some of the later changes
      * @param toPresent whether it also repeats these later changes, so that {@code sent} can exceed {@code events}
@@ -139,6 +144,10 @@ public final class Replays {
     Replays(Requests requests, String group) {
         this.requests = requests;
         this.path = Requests.groupPath(group, "/replays");
+    }
+
+    static Map<String, Object> filter(List<String> tables, List<String> actions, String where) {
+        return Map.of("tables", List.copyOf(tables), "actions", List.copyOf(actions), "where", where);
     }
 
     /** Counts the events and the changed rows, and changes nothing. */

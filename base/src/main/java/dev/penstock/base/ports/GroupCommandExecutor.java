@@ -4,6 +4,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -74,6 +75,11 @@ public final class GroupCommandExecutor {
                             ? onGroup(name, command, result, repeats - 1)
                             : CompletableFuture.failedFuture(refused);
                 });
+    }
+
+    /** Submits the commands in one entry, and completes with its Raft index whatever their replies are. */
+    public CompletableFuture<Long> executeAll(List<Command> all) {
+        return commands.executeAfter(all.subList(0, all.size() - 1), all.getLast(), (index, _) -> index);
     }
 
     public <T> CompletableFuture<T> execute(Command command, BiFunction<Long, Reply, T> result) {

@@ -253,7 +253,7 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(new SinkRoutes(sinks).routes());
         routes.addAll(new ArchiveTableApi(services.ports, Clock.systemUTC(), readers).routes());
         routes.addAll(new FillApi(services.fills, readers).routes());
-        routes.addAll(new ReplayApi(services.replays, readers).routes());
+        routes.addAll(new ReplayApi(services.replays, groups, readers).routes());
         routes.addAll(new VerificationApi(services.verifier, readers).routes());
         routes.addAll(resourceSections(config, services, stream).routes(services.audit));
         SqsDefaults sqs = new SqsDefaults(

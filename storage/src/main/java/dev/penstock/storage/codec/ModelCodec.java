@@ -71,13 +71,13 @@ public final class ModelCodec {
         }
     }
 
-    private static void writeFilter(ByteWriter out, EventFilter filter) {
+    public static void writeFilter(ByteWriter out, EventFilter filter) {
         writeTexts(out, filter.tables());
         writeTexts(out, filter.actions());
         out.text(filter.where());
     }
 
-    private static EventFilter readFilter(ByteReader in) {
+    public static EventFilter readFilter(ByteReader in) {
         return new EventFilter(readTexts(in), readTexts(in), in.text());
     }
 

@@ -1,26 +1,44 @@
 package dev.penstock.storage.codec;
 
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.StartPosition;
 
 /** Codec of a replay, and of the parts that its row shares with commands. Stateless. */
 public final class ReplayCodec {
+
+    /** These bits share a byte, which is a plain flag below feature level 12. */
+    private static final int DRY_RUN = 1;
+
+    private static final int HAS_FILTER = 2;
 
     private ReplayCodec() {}
 
     public static ByteWriter writeRequest(ByteWriter out, Replay.Request request) {
         ModelCodec.writeStart(out, request.start());
         ModelCodec.writeStart(out, request.until());
-        return out.text(request.archive()).u8(request.way().code()).flag(request.dryRun());
+        boolean hasFilter = !request.filter().equals(EventFilter.ALL);
+        out.text(request.archive())
+                .u8(request.way().code())
+                .u8((request.dryRun() ? DRY_RUN : 0) | (hasFilter ? HAS_FILTER : 0));
+        if (hasFilter) {
+            ModelCodec.writeFilter(out, request.filter());
+        }
+        return out;
     }
 
     public static Replay.Request readRequest(ByteReader in) {
-        return new Replay.Request(
-                ModelCodec.readStart(in),
-                ModelCodec.readStart(in),
-                in.text(),
-                in.coded("way of a replay", Replay.Way.values()),
-                in.flag("dry run"));
+        StartPosition start = ModelCodec.readStart(in);
+        StartPosition until = ModelCodec.readStart(in);
+        String archive = in.text();
+        Replay.Way way = in.coded("way of a replay", Replay.Way.values());
+        int flags = in.u8();
+        if (flags > (DRY_RUN | HAS_FILTER)) {
+            throw new UnknownFormatException("flags of a replay", flags, "0 to 3");
+        }
+        EventFilter filter = (flags & HAS_FILTER) == 0 ? EventFilter.ALL : ModelCodec.readFilter(in);
+        return new Replay.Request(start, until, archive, way, (flags & DRY_RUN) != 0, filter);
     }
 
     public static ByteWriter writeStatus(ByteWriter out, Replay.Status status) {

@@ -62,12 +62,25 @@ public record Replay(
      * What a client has asked for, with the positions as it has named them.
      *
      * @param archive the name of a sink; empty if the client has named none
+     * @param filter chooses among the events of the range that the group's filter selects
      */
-    public record Request(StartPosition start, StartPosition until, String archive, Way way, boolean dryRun) {
+    public record Request(
+            StartPosition start, StartPosition until, String archive, Way way, boolean dryRun, EventFilter filter) {
+
+        public Request(StartPosition start, StartPosition until, String archive, Way way, boolean dryRun) {
+            this(start, until, archive, way, dryRun, EventFilter.ALL);
+        }
 
         /** Returns whether it starts whatever the counts are. */
         public boolean isDecided() {
             return !dryRun && way != Way.UNCHOSEN;
+        }
+
+        /** Leaves out the filter, because its condition may quote the values of a row. */
+        @Override
+        public String toString() {
+            return "Request[start=" + start + ", until=" + until + ", archive=" + archive + ", way=" + way + ", dryRun="
+                    + dryRun + "]";
         }
     }
 

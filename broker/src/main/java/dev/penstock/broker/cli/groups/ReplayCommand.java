@@ -49,6 +49,9 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
     @Mixin
     private final UntilOption until = new UntilOption();
 
+    @Mixin
+    private final ChoiceOptions choice = new ChoiceOptions();
+
     @Option(
             names = "--changed-rows",
             paramLabel = "WAY",
@@ -87,6 +90,7 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
         } else if ((shows && cancels)
                 || position.isPresent()
                 || until.isGiven()
+                || choice.isGiven()
                 || way != null
                 || archive != null
                 || dryRun) {
@@ -131,6 +135,7 @@ public final class ReplayCommand extends ClientCommand.OfGroup implements Runnab
 
     private Range range(StartAt first, StartAt end) {
         Range range = Range.from(first).until(end);
+        range = choice.isGiven() ? range.matching(choice.tables(), choice.actions(), choice.where()) : range;
         range = archive == null ? range : range.inArchive(archive);
         return way == null
                 ? range

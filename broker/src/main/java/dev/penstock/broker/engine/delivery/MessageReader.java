@@ -85,7 +85,7 @@ final class MessageReader {
      */
     record Failed(String reason, String error, Optional<UnsentValue> unsent) implements Read {}
 
-    /** A message of a former filter that the present one does not select. */
+    /** A message that the present filter does not select, or whose event an operator has discarded. */
     record Excluded() implements Read {}
 
     /** An update in whose place the group gets a later change. See {@link LaterChanges}. */
@@ -137,12 +137,7 @@ final class MessageReader {
                                 later,
                                 event.get(),
                                 shared,
-                                MessageVerdicts.of(
-                                        view,
-                                        group,
-                                        filter,
-                                        event.get(),
-                                        offset < group.readPosition() || ReplayedOffset.isReplayed(offset)),
+                                MessageVerdicts.of(view, group, filter, event.get(), offset),
                                 origin(view, group, event.get()),
                                 orders.apply(event.get()),
                                 deliveries > 1 && view.mayHaveExpired(group, offset),

@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.events;
 
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.EventChoice;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
@@ -95,11 +96,12 @@ public final class LaterChanges {
                         .orElse(Long.MAX_VALUE));
         StreamState own = view.stream(group.streamId()).orElseThrow();
         if (!filter.evaluatesValues()
+                && !filter.discards().mayHave(update.offset())
                 && end == Long.MAX_VALUE
                 && StreamKind.of(own.name()).hasSource()) {
             return Verdict.PASS_OVER;
         }
-        Search search = new Search(update, later, end);
+        Search search = new Search(update, later, end, replay);
         boolean isInArchive = replay.map(one -> one.streamOf(update.offset(), own.id()))
                 .filter(id -> id != own.id())
                 .flatMap(view::stream)
@@ -115,8 +117,10 @@ public final class LaterChanges {
         private final LaterChange later;
         private final long end;
         private final SourcePosition transaction;
+        private final Optional<Replay> replay;
 
-        Search(GroupEvent update, LaterChange later, long end) {
+        Search(GroupEvent update, LaterChange later, long end, Optional<Replay> replay) {
+            this.replay = replay;
             this.update = update;
             this.later = later;
             this.end = end;
@@ -194,7 +198,17 @@ public final class LaterChanges {
 
         private boolean isSelected(LogBatch batch, int i) {
             return filter.subjects(batch)[batch.columns().subject(i)]
-                    && filter.evaluate(batch, i).verdict() == FilterResult.Verdict.MATCHES;
+                    && filter.evaluate(batch, i).verdict() == FilterResult.Verdict.MATCHES
+                    && replay.map(one -> isRepeated(one, batch, i))
+                            .orElseGet(() -> !filter.discards().has(batch, i));
+        }
+
+        private static boolean isRepeated(Replay replay, LogBatch batch, int i) {
+            return replay.reachesPresent()
+                    || new EventChoice(replay.request().filter())
+                                    .evaluate(batch, i)
+                                    .verdict()
+                            == FilterResult.Verdict.MATCHES;
         }
 
         private boolean isRecent() {

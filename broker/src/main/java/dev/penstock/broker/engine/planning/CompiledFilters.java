@@ -16,7 +16,7 @@ public final class CompiledFilters {
     private static final int MAX_FILTERS = 10_000;
 
     /** @param filter empty if this node cannot read it */
-    private record Compiled(String name, GroupConfig config, Optional<GroupFilter> filter) {}
+    private record Compiled(String name, long generation, GroupConfig config, Optional<GroupFilter> filter) {}
 
     private final Map<Integer, Compiled> byGroup = new ConcurrentHashMap<>();
 
@@ -25,8 +25,9 @@ public final class CompiledFilters {
         Compiled known = byGroup.get(group.id());
         if (known == null
                 || !known.name().equals(group.name())
+                || (known.generation() != group.generation() && Discards.areIn(group.config()))
                 || !known.config().equals(group.config())) {
-            known = new Compiled(group.name(), group.config(), GroupFilter.ifReadable(group));
+            known = new Compiled(group.name(), group.generation(), group.config(), GroupFilter.ifReadable(group));
             if (byGroup.size() >= MAX_FILTERS) {
                 byGroup.clear();
             }

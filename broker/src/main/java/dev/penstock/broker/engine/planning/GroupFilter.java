@@ -71,6 +71,8 @@ public final class GroupFilter {
 
     private final long endOffset;
 
+    private final Discards discards;
+
     /** True for an archive, which gets every event of the log. */
     private final boolean selectsAll;
 
@@ -97,10 +99,17 @@ public final class GroupFilter {
         this.queue = queue;
         this.removals = null;
         this.endOffset = Long.MAX_VALUE;
+        this.discards = Discards.NONE;
     }
 
     private GroupFilter(
-            GroupFilter plain, FilterNames names, String expression, @Nullable Removals removals, long endOffset) {
+            GroupFilter plain,
+            FilterNames names,
+            String expression,
+            @Nullable Removals removals,
+            long endOffset,
+            Discards discards) {
+        this.discards = discards;
         this.endOffset = endOffset;
         this.selectsAll = plain.selectsAll;
         this.groupId = plain.groupId;
@@ -156,7 +165,8 @@ public final class GroupFilter {
                 names,
                 found == null ? expression : expression + found.verdictKey(),
                 found,
-                group.config().endOffset());
+                group.config().endOffset(),
+                Discards.of(group));
     }
 
     /** Present if the filter also selects the events with which rows leave it. Only the filter {@linkplain #of of} a group can. */
@@ -273,12 +283,22 @@ public final class GroupFilter {
     }
 
     private GroupFilter with(FilterNames other) {
-        return new GroupFilter(this, other, expression, removals, endOffset);
+        return new GroupFilter(this, other, expression, removals, endOffset, discards);
     }
 
     /** Returns this filter with another end. */
     public GroupFilter until(long offset) {
-        return new GroupFilter(this, names, expression, removals, offset);
+        return new GroupFilter(this, names, expression, removals, offset, discards);
+    }
+
+    /** Returns the events that only an operator's request keeps from the group. */
+    public Discards discards() {
+        return discards;
+    }
+
+    /** Returns this filter for a replay or a seek, which bring discarded events again. */
+    public GroupFilter withoutDiscards() {
+        return new GroupFilter(this, names, expression, removals, endOffset, Discards.NONE);
     }
 
     /** See {@link GroupConfig#endOffset}. */
@@ -368,7 +388,9 @@ public final class GroupFilter {
     public boolean matches(boolean[] wanted, LogBatch batch, int i) {
         return wanted[batch.columns().subject(i)]
                 && wants(batch, i)
-                && (where == null || new ValueFilter(this, ValueFilter.BUDGET).matches(batch, i));
+                && (where == null
+                        ? !discards.has(batch, i)
+                        : new ValueFilter(this, ValueFilter.BUDGET).matches(batch, i));
     }
 
     /**

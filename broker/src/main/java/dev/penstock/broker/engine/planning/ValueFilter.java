@@ -47,6 +47,9 @@ final class ValueFilter {
 
     /** Whether an event whose subject and action match becomes a message. See {@link MessageVerdicts}. */
     boolean matches(LogBatch batch, int i) {
+        if (filter.discards().mayHave(batch.baseOffset() + i) && isDiscarded(batch, i)) {
+            return false;
+        }
         if (!filter.evaluatesValues()) {
             return true;
         }
@@ -61,6 +64,13 @@ final class ValueFilter {
         boolean wanted = filterResult.verdict() != Verdict.DOES_NOT_MATCH;
         batch.verdicts().put(filter.expression(), i, wanted ? FilterVerdicts.WANTED : FilterVerdicts.UNWANTED);
         return wanted;
+    }
+
+    private boolean isDiscarded(LogBatch batch, int i) {
+        boolean packed = !batch.isDecoded();
+        boolean isDiscarded = filter.discards().has(batch, i);
+        spend(batch.columns().bodyLength(i), packed, batch);
+        return isDiscarded;
     }
 
     KeyOrder order(EventOrders orders, LogBatch batch, int i, long[] subjects) {

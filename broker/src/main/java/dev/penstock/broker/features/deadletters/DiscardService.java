@@ -9,25 +9,37 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.events.ClientOffsets;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.Discards;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.ReplayedOffset;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.UnsettledMessage;
+import dev.penstock.storage.model.UnsettledMessage.State;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
 /**
- * Removes one message from a group for an operator, who has no receipt. Thread-safe, never blocks; on a ready leader only.
+ * Removes messages from a group for an operator, who has no receipt. Thread-safe, and only {@link #plan} blocks; on a ready leader only.
  * Futures complete exceptionally with {@link Refused} only.
  */
 public final class DiscardService {
 
     private static final int ROWS_AT_ONCE = 1_000;
+
+    /** Applying this many delays other groups by about a millisecond. */
+    private static final int DISCARDS_AT_ONCE = 250;
 
     private final GroupCommandExecutor commands;
     private final AppliedState state;
@@ -59,6 +71,76 @@ public final class DiscardService {
                     CommandExecutor.expect(Reply.Done.class, reply);
                     return index;
                 }));
+    }
+
+    /** Counts what a discard by a filter would remove. It reads the group's whole backlog, and throws {@link Refused}. */
+    public DiscardPlan plan(String name, StartPosition start, StartPosition until, EventFilter filter) {
+        try (MachineView view = state.openView()) {
+            return DiscardPlan.of(view, GroupCommandExecutor.named(view, name), start, until, filter);
+        }
+    }
+
+    /**
+     * One command stores the rule, after which no leader delivers its events. The messages that the group has for them are then removed, so
+     * that their rows need not wait for their delays. Completes with the Raft index of the last command. Safe to repeat.
+     */
+    public CompletableFuture<Long> discard(DiscardPlan plan) {
+        GroupState group = plan.group();
+        if (plan.waiting() + plan.inFlight() == 0) {
+            return CompletableFuture.completedFuture(state.appliedIndex());
+        }
+        GroupChange change = new GroupChange.Builder()
+                .build()
+                .withSettings(Discards.adding(group, plan.rule(), plan.lowWatermark()));
+        var update = new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), change);
+        return commands.execute(
+                        new GroupCommand.UpdateGroupWithParts(update, GroupParts.NONE).simplest(), (index, reply) -> {
+                            CommandExecutor.expect(Reply.Done.class, reply);
+                            return index;
+                        })
+                .thenCompose(index -> removeMessages(plan, plan.rule().from(), index));
+    }
+
+    /** @param next the offset at which the next step begins */
+    private record Step(List<Command> discards, long next) {}
+
+    private CompletableFuture<Long> removeMessages(DiscardPlan plan, long from, long lastIndex) {
+        if (from >= plan.rule().to()) {
+            return CompletableFuture.completedFuture(lastIndex);
+        }
+        return readers.read(() -> step(plan, from))
+                .thenCompose(step -> step.discards.isEmpty()
+                        ? removeMessages(plan, step.next, lastIndex)
+                        : commands.executeAll(step.discards)
+                                .thenCompose(index -> removeMessages(plan, step.next, index)));
+    }
+
+    private Step step(DiscardPlan plan, long from) {
+        try (MachineView view = state.openView()) {
+            long to = plan.rule().to();
+            GroupState group = view.group(plan.group().id()).orElse(null);
+            if (group == null || group.generation() != plan.rule().generation()) {
+                return new Step(List.of(), to);
+            }
+            Discards discards = Discards.of(group);
+            BatchCache batches = new BatchCache(0);
+            List<UnsettledMessage> messages = view.unsettled(
+                    group,
+                    from,
+                    DISCARDS_AT_ONCE,
+                    message -> message.state() == State.READY || message.state() == State.DELAYED);
+            List<Command> found = messages.stream()
+                    .map(UnsettledMessage::offset)
+                    .filter(offset -> offset < to
+                            && batches.at(view, group.streamId(), offset)
+                                    .filter(batch -> discards.has(batch, (int) (offset - batch.baseOffset())))
+                                    .isPresent())
+                    .<Command>map(offset -> new Command.Discard(group.id(), group.generation(), offset))
+                    .toList();
+            return new Step(
+                    found,
+                    messages.size() < DISCARDS_AT_ONCE ? to : messages.getLast().offset() + 1);
+        }
     }
 
     /** Blocks on the store. */

@@ -70,7 +70,8 @@ final class LateTruncates {
                 : view.stream(to.streamId()).orElseThrow().end();
         Set<Long> waiting = goesFirst ? laterLetters(letter, to) : Set.of();
         long filterSince = view.past(to).filterSince();
-        Optional<GroupFilter> filter = GroupFilter.ifReadable(to);
+        // A discard does not tell which of its events the group had delivered before.
+        Optional<GroupFilter> filter = GroupFilter.ifReadable(to).map(GroupFilter::withoutDiscards);
         long at = letter.offset() + 1;
         for (int batches = 0; at < end && batches < MAX_BATCHES && at - letter.offset() < MAX_EVENTS; batches++) {
             LogBatch batch = LogBatch.read(view, to.streamId(), at).orElse(null);

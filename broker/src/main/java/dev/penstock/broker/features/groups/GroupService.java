@@ -23,6 +23,7 @@ import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.deadletters.DiscardService;
 import dev.penstock.broker.features.groups.inspect.EventTrace;
@@ -33,6 +34,7 @@ import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
@@ -141,7 +143,7 @@ public final class GroupService implements AutoCloseable {
         this.positions = new Positions(batches, wallClock);
         this.writer = new GroupWriter(commands, leader, state, positions, limits, delivery.retries(), ofEvents);
         this.seeks = new GroupSeeks(commands, state, positions);
-        this.discards = new DiscardService(commands, state, new Readers(readers), delivery.holds());
+        this.discards = new DiscardService(commands, state, ofEvents, delivery.holds());
     }
 
     /** The clock of {@link ReceiveResult#plannedNanos}. */
@@ -218,6 +220,25 @@ public final class GroupService implements AutoCloseable {
     /** Lets it decide each later creation and change of a consumer, whichever protocol asks for it. */
     public void admitBy(ReaderAdmission admission) {
         writer.admission = Optional.of(admission);
+    }
+
+    /** Checks the filter with which a replay or a discard chooses among the events of a group. */
+    public CompletableFuture<Void> checkChoice(String name, EventFilter choice) {
+        if (choice.equals(EventFilter.ALL)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return commands.withGroup(name, (view, group) -> {
+            ConsumerKind.of(view, group).require(Ability.FILTER, name);
+            try {
+                GroupFilter.compile(choice);
+            } catch (IllegalArgumentException wrong) {
+                throw new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(wrong.getMessage()));
+            }
+            String source = view.stream(group.streamId()).orElseThrow().name();
+            return writer.admission
+                    .map(admission -> admission.ofChoice(source, group, choice))
+                    .orElseGet(() -> CompletableFuture.completedFuture(null));
+        });
     }
 
     /** Accepts all that the group has lost to retention until now. */

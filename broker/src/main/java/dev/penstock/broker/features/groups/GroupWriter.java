@@ -14,6 +14,7 @@ import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.Discards;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.OrderSwitch;
 import dev.penstock.broker.engine.settings.GroupEnd;
@@ -157,7 +158,8 @@ public final class GroupWriter {
     }
 
     private static GroupConfig withRecordsOf(GroupConfig stored, GroupConfig wanted) {
-        TaggedFields records = Choice.fieldOf(stored).followedBy(OrderSwitch.fieldOf(stored));
+        TaggedFields records =
+                Choice.fieldOf(stored).followedBy(OrderSwitch.fieldOf(stored)).followedBy(Discards.fieldOf(stored));
         return RemovalField.of(stored)
                 .addedTo(wanted.withSettings(wanted.settings().changedBy(records)));
     }

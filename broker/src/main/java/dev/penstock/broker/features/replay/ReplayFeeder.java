@@ -64,15 +64,15 @@ final class ReplayFeeder {
             return false;
         }
         recalled = log.scan(recalled, next, event -> {
-            isRepeated(log.replay(), event);
+            isRepeated(log, event);
             return true;
         });
         return true;
     }
 
-    private boolean isRepeated(Replay replay, ReplayLog.Event event) {
-        if (event.offset() >= replay.range().to()) {
-            return rows.follow(event.batch(), event.index(), event.row());
+    private boolean isRepeated(ReplayLog log, ReplayLog.Event event) {
+        if (!log.isChosen(event)) {
+            return log.replay().reachesPresent() && rows.follow(event.batch(), event.index(), event.row());
         }
         rows.add(event.batch(), event.index(), event.row());
         return true;
@@ -124,6 +124,7 @@ final class ReplayFeeder {
     }
 
     private final class Step implements ReplayLog.Visitor {
+        private final ReplayLog log;
         private final Replay replay;
         private final GroupState group;
         private final EventOrders ofGroup;
@@ -131,6 +132,7 @@ final class ReplayFeeder {
         private final List<KeyOrder> orders = new ArrayList<>();
 
         Step(ReplayLog log) {
+            this.log = log;
             this.replay = log.replay();
             this.group = log.group();
             this.ofGroup = EventOrders.of(group);
@@ -143,7 +145,7 @@ final class ReplayFeeder {
                     || (hasOthers && rows.followsMigration(event.batch(), event.index(), event.row()))) {
                 return false;
             }
-            if (isRepeated(replay, event)) {
+            if (isRepeated(log, event)) {
                 offsets.add(event.offset());
                 orders.add(orderOf(event));
             }

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.replay;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.EventChoice;
 import dev.penstock.broker.engine.planning.EventOrders;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
@@ -12,7 +13,8 @@ import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.Replay;
 
 /** The events that a group's filter selects, from the filled stream of its replay and then from the log. Over one view, one thread. */
-record ReplayLog(MachineView view, GroupState group, GroupFilter filter, Replay replay, BatchCache batches) {
+record ReplayLog(
+        MachineView view, GroupState group, GroupFilter filter, Replay replay, BatchCache batches, EventChoice choice) {
 
     /** One scan reads about this many events or batches, because it holds a view and other replays share its thread. */
     private static final int MAX_EVENTS = 50_000;
@@ -31,6 +33,11 @@ record ReplayLog(MachineView view, GroupState group, GroupFilter filter, Replay 
 
         /** Returns false if the scan ends before this event. */
         boolean takes(Event event);
+    }
+
+    /** Returns whether the request asks for the event, and not only for what follows from it. Throws {@link Refused} if that is undecided. */
+    boolean isChosen(Event event) {
+        return event.offset() < replay.range().to() && choice.chooses(event.batch(), event.index());
     }
 
     /** Returns the offset up to which it has come. */

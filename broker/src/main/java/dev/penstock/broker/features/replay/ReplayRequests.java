@@ -7,6 +7,8 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.storage.command.ReplayCommand;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Replay;
@@ -30,12 +32,17 @@ final class ReplayRequests {
                             + "' has the mode rows, which delivers rows as they are now, so it cannot get old"
                             + " events again; give it a backfill");
         }
+        if (!wanted.filter().equals(EventFilter.ALL) && !Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel())) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED,
+                    "a replay takes a filter only when the upgrade of the cluster is finished");
+        }
         Replay.Way way = wanted.changedRows()
                 .map(chosen ->
                         chosen == ReplayService.ChangedRows.TO_PRESENT ? Replay.Way.TO_PRESENT : Replay.Way.RANGE_ONLY)
                 .orElse(Replay.Way.UNCHOSEN);
         Replay.Request request = new Replay.Request(
-                wanted.start(), wanted.until(), wanted.archive().orElse(""), way, wanted.dryRun());
+                wanted.start(), wanted.until(), wanted.archive().orElse(""), way, wanted.dryRun(), wanted.filter());
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         Positions positions = Positions.uncached();
         Optional<GroupState> named =

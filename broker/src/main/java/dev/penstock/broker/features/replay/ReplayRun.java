@@ -5,6 +5,7 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.broker.engine.planning.EventChoice;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
@@ -37,6 +38,7 @@ final class ReplayRun {
     private final BatchCache batches = new BatchCache(0);
 
     private final CompiledFilters filters = new CompiledFilters();
+    private @Nullable EventChoice choice;
     private @Nullable ReplaySurvey survey;
     private @Nullable ReplayFeeder feeder;
 
@@ -50,8 +52,13 @@ final class ReplayRun {
         }
         survey = null;
         feeder = feeder == null || feeder.isOutdated(replay, group) ? new ReplayFeeder(replay) : feeder;
-        ReplayLog log = new ReplayLog(view, group, filter, replay, batches);
+        ReplayLog log = log(view, group, filter, replay);
         return feeder.recall(log) ? Next.READ_ON : new Next(feeder.next(log), false);
+    }
+
+    private ReplayLog log(MachineView view, GroupState group, GroupFilter filter, Replay replay) {
+        choice = choice == null ? new EventChoice(replay.request().filter()) : choice;
+        return new ReplayLog(view, group, filter.withoutDiscards(), replay, batches, choice);
     }
 
     private Next prepare(MachineView view, GroupState group, GroupFilter filter, Replay replay) {
@@ -64,7 +71,7 @@ final class ReplayRun {
                     resolved.get(), view.stream(group.streamId()).orElseThrow().end());
         }
         if (!survey.isFinished()) {
-            survey.readOn(new ReplayLog(view, group, filter, survey.resolved(), batches));
+            survey.readOn(log(view, group, filter, survey.resolved()));
             return Next.READ_ON;
         }
         // Leases of a cancelled replay may still run.

@@ -15,6 +15,7 @@ import dev.penstock.broker.features.archives.FillService;
 import dev.penstock.storage.command.ReplayCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupState;
@@ -77,13 +78,14 @@ public final class ReplayService implements AutoCloseable {
             StartPosition until,
             Optional<String> archive,
             Optional<ChangedRows> changedRows,
-            boolean dryRun) {}
+            boolean dryRun,
+            EventFilter filter) {}
 
     /**
      * @param id empty for a dry run
      * @param start the first offset, as clients see it
      * @param until the offset after the range, as clients see it
-     * @param events the events of the range that the group's filter selects
+     * @param events the events of the range that the group's filter and that of the request select
      * @param changedRows the rows of the range that had a later change when the replay began
      * @param changedRowsPartial whether that is a lower bound, because later changes that only an archive has were not read
      * @param sent the messages that the group has got, which with {@link ChangedRows#TO_PRESENT} can be more than {@code events}

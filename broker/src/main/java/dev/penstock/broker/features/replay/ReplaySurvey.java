@@ -4,7 +4,7 @@ import dev.penstock.broker.engine.planning.RepeatedRows;
 import dev.penstock.storage.command.ReplayCommand;
 import dev.penstock.storage.model.Replay;
 
-/** Counts the events of a range, and its rows that have a later change. One thread. */
+/** Counts the chosen events of a range, and their rows that have a later change which is not chosen. One thread. */
 final class ReplaySurvey {
 
     private final Replay resolved;
@@ -35,8 +35,12 @@ final class ReplaySurvey {
         Replay.Range range = resolved.range();
         if (next < range.to()) {
             next = log.scan(next, range.to(), event -> {
-                events++;
-                rows.add(event.batch(), event.index(), event.row());
+                if (log.isChosen(event)) {
+                    events++;
+                    rows.add(event.batch(), event.index(), event.row());
+                } else {
+                    rows.follow(event.batch(), event.index(), event.row());
+                }
                 return true;
             });
         } else {

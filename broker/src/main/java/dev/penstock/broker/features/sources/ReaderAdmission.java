@@ -4,6 +4,7 @@ import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.Acceptance;
 import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Looks;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.settings.RemovalField;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -85,6 +87,28 @@ public final class ReaderAdmission {
         }
         GroupChange admitted = config.filter().equals(after.filter()) ? change : change.withFilter(config.filter());
         return admitted.withSettings(admitted.settings().followedBy(causes(source, before, acceptance, found)));
+    }
+
+    /**
+     * Refuses the filter of a replay or a discard if it has an unknown name or cannot match. The other risks of a filter concern events
+     * that may come, whereas such a request reads its events, and is refused if it cannot decide on one.
+     */
+    public CompletableFuture<Void> ofChoice(String source, GroupState group, EventFilter choice) {
+        EventFilter own = group.config().filter();
+        EventFilter both = new EventFilter(
+                choice.tables().isEmpty() ? own.tables() : choice.tables(),
+                choice.actions().isEmpty() ? own.actions() : choice.actions(),
+                choice.where());
+        EventFilter without = new EventFilter(own.tables(), own.actions(), "");
+        return check.refresh(source, List.of(group.name(), choice), Looks.WAIT_OF_PLAN)
+                .thenRunAsync(() ->
+                        Acceptance.ofCreation(Set.of()).require(mistakes(source, both), mistakes(source, without)));
+    }
+
+    private List<Hazard> mistakes(String source, EventFilter filter) {
+        return Warning.hazards(check.warnings(filter, Transform.NONE, source)).stream()
+                .filter(hazard -> hazard.risk() == Risk.UNKNOWN_NAMES || hazard.acceptable() != Hazard.Acceptable.YES)
+                .toList();
     }
 
     /** Returns the change that records the present causes of a group which has only words. It is empty while they are not known. */

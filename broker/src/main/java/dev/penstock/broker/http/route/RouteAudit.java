@@ -38,6 +38,7 @@ final class RouteAudit {
     private static final Set<String> WITH_DRY_RUN = Set.of(
             "/v1/groups/{group}/seek",
             "/v1/groups/{group}/replays",
+            "/v1/groups/{group}/discard",
             "/v1/sources/{source}/replica-identity",
             "/v1/sources/{source}/exclude-columns",
             "/v1/sources/{source}/include-columns");

@@ -166,7 +166,7 @@ public final class ServedSinks {
         routes.addAll(new FillApi(filling, readers).routes());
         ReplayService replays =
                 new ReplayService(log, log, counters.responseMemory().turn(), filling);
-        routes.addAll(new ReplayApi(replays, readers).routes());
+        routes.addAll(new ReplayApi(replays, groups, readers).routes());
         return routes;
     }
 }

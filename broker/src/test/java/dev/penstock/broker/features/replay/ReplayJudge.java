@@ -23,6 +23,7 @@ final class ReplayJudge {
     private final List<Change> repeatedSoFar = new ArrayList<>();
     private int from;
     private int to;
+    private List<String> actions = List.of();
     private Replay.Way way = Replay.Way.RANGE_ONLY;
 
     ReplayJudge(List<Change> changes, boolean isOrdered) {
@@ -30,7 +31,9 @@ final class ReplayJudge {
         this.isOrdered = isOrdered;
     }
 
-    void begun(int first, int end, Replay.Way chosen) {
+    /** @param only the actions of the filter of the replay; empty for all */
+    void begun(int first, int end, Replay.Way chosen, List<String> only) {
+        actions = only;
         from = first;
         to = end;
         way = chosen;
@@ -39,13 +42,32 @@ final class ReplayJudge {
     }
 
     List<Change> range() {
-        return changes.subList(from, to).stream().filter(Change::isSelected).toList();
+        return changes.subList(from, to).stream().filter(this::isChosen).toList();
+    }
+
+    private boolean isChosen(Change change) {
+        return change.isSelected()
+                && change.offset() >= from
+                && change.offset() < to
+                && (actions.isEmpty() || actions.contains(change.action().word()));
+    }
+
+    /** Notes that the live changes of this action are discarded from the offset on, and returns how many were open. */
+    long discarded(int first, String action) {
+        List<Change> open = changes.subList(first, changes.size()).stream()
+                .filter(change -> change.isSelected()
+                        && !live.get(change.offset())
+                        && change.action().word().equals(action))
+                .toList();
+        open.forEach(change -> live.set(change.offset()));
+        return open.size();
     }
 
     boolean hasLaterChange() {
         List<Change> range = range();
-        return changes.subList(to, changes.size()).stream()
-                .anyMatch(later -> range.stream().anyMatch(later::meets));
+        return changes.subList(from, changes.size()).stream()
+                .filter(later -> !isChosen(later))
+                .anyMatch(later -> range.stream().anyMatch(one -> one.offset() < later.offset() && later.meets(one)));
     }
 
     boolean awaitsLive() {
@@ -61,15 +83,15 @@ final class ReplayJudge {
                     .as("other handlers, while one gets %s", change)
                     .noneMatch(other -> changeOf(other).meets(change));
         }
-        if (message.isReplay() && (change.offset() < from || change.offset() >= to)) {
+        if (message.isReplay() && !isChosen(change)) {
             assertThat(way).as("the way that repeats %s", change).isNotEqualTo(Replay.Way.RANGE_ONLY);
-            assertThat(change.offset()).isGreaterThanOrEqualTo(to);
+            assertThat(change.offset()).isGreaterThanOrEqualTo(from);
         }
     }
 
     void handled(DeliveredMessage message) {
         Change change = changeOf(message);
-        if (message.isReplay() && change.offset() >= to && isOrdered) {
+        if (message.isReplay() && !isChosen(change) && isOrdered) {
             assertThat(repeatedSoFar.stream().anyMatch(change::meets))
                     .as("a reason to repeat %s", change)
                     .isTrue();
@@ -85,7 +107,7 @@ final class ReplayJudge {
         if (isOrdered || (isReplay && way != Replay.Way.RANGE_ONLY)) {
             int end = isReplay ? Math.min(to, change.offset()) : change.offset();
             for (int i = done.nextClearBit(isReplay ? from : 0); i < end; i = done.nextClearBit(i + 1)) {
-                assertThat(changes.get(i).meets(change))
+                assertThat(changes.get(i).meets(change) && (!isReplay || isChosen(changes.get(i))))
                         .as("%s has overtaken %s", change, changes.get(i))
                         .isFalse();
             }

@@ -10,6 +10,8 @@ import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.deadletters.DeadLetterTask;
+import dev.penstock.broker.features.deadletters.DiscardPlan;
+import dev.penstock.broker.features.deadletters.DiscardService;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.broker.sim.VirtualScheduler;
 import dev.penstock.storage.command.Command;
@@ -110,8 +112,9 @@ final class ReplaySimulation {
         int to = Math.min(changes.all.size(), from + 1 + random.nextInt(random.nextBoolean() ? 20 : 400));
         Replay.Way way =
                 kind == Kind.MIXED ? List.of(Replay.Way.values()).get(random.nextInt(3)) : Replay.Way.TO_PRESENT;
-        judge.begun(from, to, way);
-        begin(from, to, way);
+        List<String> actions = from % 3 == 0 ? List.of(to % 2 == 0 ? "insert" : "update") : List.of();
+        judge.begun(from, to, way, actions);
+        begin(from, to, way, new EventFilter(List.of(), actions, ""));
         int cancelAt = kind == Kind.MIXED && random.nextInt(3) == 0 ? random.nextInt(200) : -1;
         for (int step = 0; newest().isActive(); step++) {
             assertThat(step).as("steps of %s", newest()).isLessThan(MAX_STEPS);
@@ -127,9 +130,9 @@ final class ReplaySimulation {
         finishResponses();
     }
 
-    private void begin(int from, int to, Replay.Way way) {
-        Replay.Request request =
-                new Replay.Request(new StartPosition.AtOffset(from), new StartPosition.AtOffset(to), "", way, false);
+    private void begin(int from, int to, Replay.Way way, EventFilter filter) {
+        Replay.Request request = new Replay.Request(
+                new StartPosition.AtOffset(from), new StartPosition.AtOffset(to), "", way, false, filter);
         submit(new ReplayCommand.BeginReplay(1, group().generation(), request, from, to));
         run = new ReplayRun();
         while (newest().state() == Replay.State.PREPARING) {
@@ -166,8 +169,25 @@ final class ReplaySimulation {
             log.advance(50);
         } else if (dice == 98) {
             checkThatLiveMessagesGoFirst();
+        } else if (dice == 99 && kind == Kind.MIXED) {
+            discard();
         }
         round();
+    }
+
+    /** The judge refuses a discarded change that still comes, and waits for every other one. */
+    private void discard() {
+        finishResponses();
+        int from = random.nextInt(changes.all.size());
+        String action = random.nextBoolean() ? "update" : "insert";
+        DiscardService discards = groups.service().discards();
+        DiscardPlan plan = discards.plan(
+                "g",
+                new StartPosition.AtOffset(from),
+                new StartPosition.Latest(),
+                new EventFilter(List.of(), List.of(action), ""));
+        assertThat(plan.waiting()).isEqualTo(judge.discarded(from, action));
+        await(discards.discard(plan));
     }
 
     private void appendLive() {

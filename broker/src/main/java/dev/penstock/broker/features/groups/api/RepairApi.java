@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.groups.api;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
-import static dev.penstock.base.ports.ErrorCode.NOT_FOUND;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_ABANDONED;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
@@ -87,12 +86,6 @@ record RepairApi(GroupService groups, EventSearch search, ReaderPool readers, Re
             @Doc("False if the numbers are estimated, because counting took too long.")
             boolean exact) {}
 
-    record DiscardMessageRequest(
-            @Doc("The offset of a message that is `in_flight`, `delayed`, `ready` or `dying`.") @As(Codecs.Offset.class)
-            long offset) {}
-
-    record Discarded(int discarded) {}
-
     record AcceptedLosses(
             @Doc("An upper bound of the messages that the group has lost in all.")
             long accepted) {}
@@ -122,17 +115,7 @@ record RepairApi(GroupService groups, EventSearch search, ReaderPool readers, Re
                                 .retryNow(call.parameters().group(), call.body().only())
                                 .thenApply(RetryNow::reply))
                         .onLeader(Repeat.NEVER),
-                action("discard")
-                        .named("discardMessage", """
-                                Remove one message from a group, without a receipt. The event stays in the stream. A \
-                                repeated request gets 404.""")
-                        .body(DiscardMessageRequest.class)
-                        .returns(200, Discarded.class, "Only a seek makes the group deliver the message again.")
-                        .fails(NOT_FOUND, OFFSET_ABANDONED)
-                        .handle(call -> groups.discards()
-                                .discard(call.parameters().group(), call.body().offset())
-                                .thenApply(Reply.ok(new Discarded(1))::withLogIndex))
-                        .onLeader(Repeat.NEVER),
+                new DiscardApi(groups, readers).route(),
                 action("accept-loss")
                         .named(
                                 "acceptLoss",

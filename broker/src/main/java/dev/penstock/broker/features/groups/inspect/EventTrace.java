@@ -233,7 +233,7 @@ public final class EventTrace {
             if (standing == Standing.NOT_MATCHED) {
                 return Optional.empty();
             }
-            if (past.mayHaveFailed(offset)) {
+            if (past.mayHaveFailed(offset) || mayBeDiscarded()) {
                 return Optional.of(Doubt.FAILURES);
             }
             if (offset < group.startOffset()) {
@@ -241,6 +241,12 @@ public final class EventTrace {
             }
             return Optional.of(Doubt.NEWER_VERSION)
                     .filter(newer -> group.config().mode() == GroupConfig.Mode.ROWS);
+        }
+
+        private boolean mayBeDiscarded() {
+            return filters.of(group)
+                    .filter(filter -> filter.discards().has(batch, (int) (offset - batch.baseOffset())))
+                    .isPresent();
         }
 
         /** Returns whether the group had the event before it when it was created. */

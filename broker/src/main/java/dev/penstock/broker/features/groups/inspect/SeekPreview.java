@@ -30,6 +30,7 @@ public record SeekPreview(long events, long again, long skipped, boolean exact) 
     public static SeekPreview of(StreamScan scan, GroupState group, long to, long end) {
         GroupFilter filter = GroupFilter.ifReadable(group)
                 .orElseGet(() -> GroupFilter.compile(EventFilter.ALL))
+                .withoutDiscards()
                 .until(end);
         long position = Math.min(group.readPosition(), group.config().endOffset());
         List<Part> between = parts(scan, Math.min(to, position), Math.min(Math.max(to, position), end));

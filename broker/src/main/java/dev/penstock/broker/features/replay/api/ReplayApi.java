@@ -4,7 +4,9 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.replay.ReplayService;
+import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.features.streams.api.StartPositions;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;
@@ -19,6 +21,7 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.ReplayOutcomes;
 import dev.penstock.storage.model.StartPosition;
@@ -30,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that give a group a range of events again. Thread-safe. */
-public record ReplayApi(ReplayService replays, ReaderPool readers) {
+public record ReplayApi(ReplayService replays, GroupService groups, ReaderPool readers) {
 
     private static final Api API =
             new Api("replays", "A group gets a range of events again, beside its live messages.");
@@ -45,6 +48,10 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
 
             @Doc("The range has only the events before this position.") @Default("latest") @As(StartPositions.class)
             StartPosition until,
+
+            @Doc("Repeats only those of the group's events in the range that this filter selects too.")
+            @As(FilterMembers.class)
+            Optional<EventFilter> filter,
 
             @Doc("The name of an archive sink. By default the stream's archive serves what the log has lost.")
             @As(GroupNames.OfGroup.class)
@@ -74,7 +81,7 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
             @Safe @Doc("The offset after the range.") @As(Codecs.Offset.class)
             long until,
 
-            @Safe @Doc("The number of events in the range that the group's filter selects.")
+            @Safe @Doc("The number of events in the range that the group's filter and that of the request select.")
             long events,
 
             @Safe @Doc("The number of rows of the range that had a later change when the replay began.")
@@ -161,6 +168,7 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
                                 ErrorCode.OFFSET_TRIMMED,
                                 ErrorCode.OFFSET_ABANDONED,
                                 ErrorCode.SOURCE_UNAVAILABLE,
+                                ErrorCode.UPGRADE_UNFINISHED,
                                 ErrorCode.MASTER_KEY)
                         .handle(call -> begin(call.parameters().group(), call.body()))
                         .onLeader(Repeat.SAFE)
@@ -186,9 +194,12 @@ public record ReplayApi(ReplayService replays, ReaderPool readers) {
     }
 
     private CompletableFuture<Reply<Replay>> begin(String group, NewReplay wanted) {
+        EventFilter filter = wanted.filter.orElse(EventFilter.ALL);
         var request = new ReplayService.Request(
-                wanted.start, wanted.until, wanted.archive, wanted.changedRows, wanted.dryRun);
-        return replays.begin(group, request).thenApply(result -> reply(wanted.dryRun ? 200 : 202, result));
+                wanted.start, wanted.until, wanted.archive, wanted.changedRows, wanted.dryRun, filter);
+        return groups.checkChoice(group, filter)
+                .thenCompose(_ -> replays.begin(group, request))
+                .thenApply(result -> reply(wanted.dryRun ? 200 : 202, result));
     }
 
     private Reply<Replays> list(String group) {
