@@ -45,6 +45,7 @@ const EXAMPLES = [
     actions.updateGroup(consumer, {filter: {}, mode: 'changes'}), actions.updateGroup(consumer, {ordering: 'key'}),
     actions.seek('billing', {lsn: '0/16B3748'}), actions.seek('billing', {time: '2026-11-21T10:00:00.000Z'}),
     actions.seek('billing', {at: '0'}, {noEnd: true}), actions.discard('billing', '7000'), actions.acceptLoss('billing'),
+    actions.discardMany('billing', {filter: {actions: ['insert']}, start: 'earliest', until: 'latest', dryRun: true}),
     actions.cancelReplay('billing', 7), actions.replay('billing', {at: '0'}, 'latest', {dryRun: true}),
     actions.replay('billing', {at: '0'}, 'latest', {changedRows: 'to_present'}),
     ...[{diedUntil: '2026-11-21T10:00:00.123Z'}, {numbers: ['7000']}]

@@ -257,19 +257,26 @@ export const acceptLoss = (group) => post(['groups', group, 'accept-loss'], word
 /** @type {(group: string, offset: string) => Api.Action<unknown>} */
 export const discard = (group, offset) => post(['groups', group, 'discard'], words('groups discard', [group, offset]), {offset});
 
+/** @type {(group: string, which: Api.Discard) => Api.Action<Api.Schema<'Discarded'>>} */
+export const discardMany = (group, {filter, start, until, dryRun}) => once(post(['groups', group, 'discard'],
+    words('groups discard', [group],
+        {...filterOptions(filter), 'at': start && positionWord(start), 'until': until && positionWord(until), 'dry-run': dryRun}),
+    {filter, start, until, dry_run: dryRun}), PLAN_MILLIS);
+
 /** @type {(group: string, to: Api.Start, options?: {dryRun?: boolean, noEnd?: boolean}) => Api.Action<Api.Seek>} */
 export const seek = (group, to, {dryRun, noEnd} = {}) => once(post(['groups', group, 'seek'],
     words('groups seek', [group], {'at': positionWord(to), 'no-end': noEnd, 'dry-run': dryRun}),
     {to, dry_run: dryRun, ...(noEnd && {until: null})}));
 
 /**
- * @type {(group: string, start: Api.Start, until: Api.Start, options?: {dryRun?: boolean, changedRows?: Api.ChangedRows})
- *     => Api.Action<Api.Replay>}
+ * @type {(group: string, start: Api.Start, until: Api.Start,
+ *     options?: {dryRun?: boolean, changedRows?: Api.ChangedRows, filter?: Api.Filter}) => Api.Action<Api.Replay>}
  */
-export const replay = (group, start, until, {dryRun, changedRows} = {}) => once(post(['groups', group, 'replays'],
+export const replay = (group, start, until, {dryRun, changedRows, filter} = {}) => once(post(['groups', group, 'replays'],
     words('replay', [group],
-        {'at': positionWord(start), 'until': positionWord(until), 'changed-rows': changedRows, 'dry-run': dryRun, 'no-wait': !dryRun}),
-    {start, until, changed_rows: changedRows, dry_run: dryRun}), PLAN_MILLIS);
+        {'at': positionWord(start), 'until': positionWord(until), ...filterOptions(filter),
+            'changed-rows': changedRows, 'dry-run': dryRun, 'no-wait': !dryRun}),
+    {start, until, filter, changed_rows: changedRows, dry_run: dryRun}), PLAN_MILLIS);
 
 /** @type {(group: string, id: number) => Api.Action<Api.Replay>} */
 export const cancelReplay = (group, id) => request('DELETE', ['groups', group, 'replays', id], words('replay', [group], {cancel: true}));

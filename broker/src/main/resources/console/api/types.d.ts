@@ -76,6 +76,7 @@ declare namespace Api {
     type Transaction = Omit<Schema<'TransactionPage'>, 'events'> & {events: Event[]};
 
     type Filter = Form<'Filter'>;
+    type Discard = {filter?: Filter, start?: Start, until?: Start, dryRun?: boolean};
     type FilterTest = Schema<'TestedFilter'>;
     type Transform = Form<'Transform'>;
     type TransformTest = Schema<'TestedTransform'>;

@@ -21,6 +21,7 @@ import {Archive} from '../destinations/archive.js';
 import {Attempts} from '../destinations/attempts.js';
 import {DeadLetters} from './dead-letters.js';
 import {Seek, Settings} from './dialogs.js';
+import {DiscardMany} from './discard.js';
 import {Messages} from './messages.js';
 import {NewReplay, Replays} from './replays.js';
 import {resumeButton} from './resume.js';
@@ -47,6 +48,7 @@ function buttons(group, destination) {
             ? resumeButton({label: 'Resume', icon: 'play', look: 'primary'}, group)
             : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'), outcomes.consumerControlled),
         can(group, 'replay') && dialogButton({label: 'Replay', icon: 'history'}, `Replay into ${name}`, NewReplay({group})),
+        can(group, 'replay') && dialogButton({label: 'Discard many'}, `Discard messages of ${name}`, DiscardMany({group})),
         can(group, 'seek') && dialogButton({label: 'Seek', icon: 'arrow'}, `Seek ${name}`, Seek({group})),
         confirmButton({label: 'Delete', look: 'danger'}, {
             question: `Delete the ${isDestination(group) ? 'destination' : 'group'} ${name}?`,

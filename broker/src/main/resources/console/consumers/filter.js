@@ -24,6 +24,9 @@ export const ALL_TABLES = '*.*';
 export const tidy = ({tables, actions: chosen, where}) =>
     ({tables: tables?.length ? tables : undefined, actions: chosen?.length ? chosen : undefined, where: where?.trim() || undefined});
 
+/** The filter of a replay or a discard, which is left out if it selects all. @param {Api.Filter} filter */
+export const narrowing = (filter) => (Object.values(tidy(filter)).some(Boolean) ? tidy(filter) : undefined);
+
 /**
  * A webhook or a sink `sendsOut` its events, and gets all tables only if somebody says so.
  * @type {Component<{stream: string, names: string[], chosen: string[], sendsOut: boolean, isRequired: boolean,

@@ -19,6 +19,8 @@ import {preferences} from '../ui/preferences.js';
 import {useRunner} from '../ui/runner.js';
 import {table} from '../ui/table.js';
 import {mark, prose, Time} from '../ui/text.js';
+import {useTables} from '../events/parts.js';
+import {filterFields, narrowing} from './filter.js';
 
 /** @type {Record<Api.Replay['state'], Status>} */
 const STATES = {
@@ -30,7 +32,7 @@ const STATES = {
     failed: {tone: 'bad', word: 'Failed'},
 };
 
-/** @typedef {{from: string, until: string}} Typed */
+/** @typedef {{from: string, until: string, filter: Api.Filter}} Typed */
 
 /** @typedef {{of: Typed, start: Api.Start, end: Api.Start, plan: Api.Replay}} Planned */
 
@@ -39,7 +41,7 @@ async function planOf({name, stream}, typed) {
     const read = async (/** @type {string} */ text) => (await send(queries.position(stream, text, preferences.get().utc))).position;
     const start = await read(typed.from);
     const end = typed.until.trim() === '' ? 'latest' : await read(typed.until);
-    return {of: typed, start, end, plan: await send(actions.replay(name, start, end, {dryRun: true}))};
+    return {of: typed, start, end, plan: await send(actions.replay(name, start, end, {dryRun: true, filter: narrowing(typed.filter)}))};
 }
 
 /** @param {string} field @param {Api.Start} position */
@@ -57,17 +59,18 @@ const preview = ({start, end, plan: {events, changed_rows: rows}}) => notice(row
  * @type {Component<{group: Api.Group}>}
  */
 export const NewReplay = component(({group}) => {
-    const [{way, ...typed}, set] = useForm({from: '1h', until: '', way: ''});
+    const [{way, ...typed}, set] = useForm({from: '1h', until: '', way: '', filter: /** @type {Api.Filter} */ ({})});
+    const published = useTables(group.stream) ?? [];
     const [last, setLast] = useState(/** @type {Planned | undefined} */ (undefined));
     const {busy, error, run} = useRunner();
-    const plan = last?.of.from === typed.from && last.of.until === typed.until ? last.plan : undefined;
+    const plan = last?.of.from === typed.from && last.of.until === typed.until && last.of.filter === typed.filter ? last.plan : undefined;
     const hasChanged = Boolean(plan?.changed_rows);
     const changedRows = hasChanged && way ? /** @type {Api.ChangedRows} */ (way) : undefined;
     const look = () => run(async () => setLast(await planOf(group, typed)));
     const onEnter = plan ? undefined : look;
     return actionForm({
         action: plan && (changedRows || !hasChanged)
-            ? actions.replay(group.name, {at: offset(plan.start)}, {at: offset(plan.until)}, {changedRows})
+            ? actions.replay(group.name, {at: offset(plan.start)}, {at: offset(plan.until)}, {changedRows, filter: narrowing(typed.filter)})
             : undefined,
         label: 'Replay', next: () => go(href([sectionOf(group), group.name])),
         done: (replay) => outcomes.replayState(group.name, replay),
@@ -76,6 +79,7 @@ export const NewReplay = component(({group}) => {
         Field({label: 'From', value: typed.from, onInput: (from) => set({from}), code: true, onEnter}),
         Field({label: 'Until', value: typed.until, onInput: (until) => set({until}), code: true, placeholder: 'Now', onEnter})),
     h('p.hint', positionForms(preferences.get().utc)),
+    filterFields(group.stream, published, typed.filter, (filter) => set({filter})),
     last && plan ? preview(last) : [
         h('div.actions', button({label: 'Preview', busy, refusal: typed.from.trim() ? undefined : 'Enter a position first.',
             onClick: look})),
