@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.storage.model.Replay;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.storage.archive.ArchiveProgress;
@@ -19,7 +21,7 @@ public record RowRepair(MachineView view, GroupState group) {
      *
      * @param archive the one that a replay of the range has named, or empty
      */
-    public String ofRange(long from, long to, String archive) {
+    String ofRange(long from, long to, String archive) {
         if (!ConsumerKind.of(view, group).can(Ability.REPLAY) || group.config().mode() == GroupConfig.Mode.ROWS) {
             return bySeek(from);
         }
@@ -27,6 +29,14 @@ public record RowRepair(MachineView view, GroupState group) {
                 ? run("replay " + group.name() + " --at " + shown(from) + " --until " + shown(to)
                         + (archive.isEmpty() ? "" : " --archive " + archive) + " --changed-rows to_present")
                 : byBackfill();
+    }
+
+    /** The condition of a replay may quote values that the reader must not see, and a command without it would repeat all other events too. */
+    public String ofReplay(Replay replay) {
+        return replay.request().filter().equals(EventFilter.ALL) || !isKept(replay.range().from())
+                ? ofRange(replay.range().from(), replay.range().to(), replay.request().archive())
+                : "; to bring them to the present, repeat the replay with the same filter, and with --at "
+                        + shown(replay.range().from()) + " --until " + shown(replay.range().to()) + " --changed-rows to_present";
     }
 
     /** A replay and a backfill stop at the end of a group. A seek to the end itself would skip what the group has not read yet. */

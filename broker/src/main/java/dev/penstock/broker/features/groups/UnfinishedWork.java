@@ -71,8 +71,11 @@ record UnfinishedWork(GroupState group, long lowest, LongSummaryStatistics redri
                     preparing -> "the seek cancels the replay " + preparing.id() + ", which has sent nothing yet");
         }
         String archive = running.map(one -> one.request().archive()).orElse("");
+        String advice = endsEarly
+                ? repair.pastEnd(Math.min(from, to))
+                : running.isPresent() && causes.size() == 1 ? repair.ofReplay(running.get()) : repair.ofRange(from, end, archive);
         return Optional.of("the seek " + String.join(", and ", causes)
                 + ", so a consumer that keeps rows can be left with old states of them"
-                + (endsEarly ? repair.pastEnd(Math.min(from, to)) : repair.ofRange(from, end, archive)));
+                + advice);
     }
 }

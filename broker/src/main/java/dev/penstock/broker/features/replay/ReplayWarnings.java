@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.replay;
 
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.broker.features.groups.RowRepair;
 import dev.penstock.storage.machine.MachineView;
@@ -21,11 +22,7 @@ final class ReplayWarnings {
         }
         GroupState group = view.group(replay.groupId()).orElseThrow();
         return List.of(cause.get() + ", so a consumer that keeps rows can be left with old states of them"
-                + new RowRepair(view, group)
-                        .ofRange(
-                                replay.range().from(),
-                                replay.range().to(),
-                                replay.request().archive()));
+                + new RowRepair(view, group).ofReplay(replay));
     }
 
     private static Optional<String> causeOf(MachineView view, Replay replay) {
@@ -46,6 +43,7 @@ final class ReplayWarnings {
         return later.id() > replay.id()
                 && later.state() == Replay.State.DONE
                 && later.reachesPresent()
+ && (later.request().filter().equals(EventFilter.ALL) || later.request().filter().equals(replay.request().filter()))
                 && later.range().from() <= replay.range().from()
                 && later.range().to() >= replay.range().to()
                 && causeOf(view, later).isEmpty();
