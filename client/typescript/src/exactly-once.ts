@@ -2,6 +2,7 @@ import type {Handler} from './around.js';
 import type {ChangeEvent} from './events.js';
 import type {GroupRequests} from './groups.js';
 import type {Message} from './leases.js';
+import {rowMarks} from './row-marks.js';
 import type {RequestOptions} from './transport.js';
 
 const DEFAULT_KEEP_MILLIS = 7 * 24 * 3_600_000;
@@ -26,7 +27,24 @@ end $$`;
 /** Waits for the outcome of another transaction that has added the id. */
 const ADD = `insert into ${TABLE} (group_name, event_id) values ($1, $2) on conflict do nothing returning 1`;
 const FIND = `select 1 from ${TABLE} where group_name = $1 and event_id = $2`;
-const RENEW = `update ${TABLE} set seen_at = now() where group_name = $1 and event_id = any($2)`;
+
+/** Finds a mark that has a later time than the work of the event. */
+const IS_UNDONE = `select 1 from ${TABLE} done join ${TABLE} mark using (group_name)
+    where group_name = $1 and done.event_id = $2 and mark.seen_at > done.seen_at
+        and mark.event_id = any(array(select $3 || md5(name) from unnest($4::text[]) name))`;
+
+/** Stores the time at which the work has ended, because work that began meanwhile may have been overwritten. */
+const FINISH = `update ${TABLE} set seen_at = clock_timestamp() where group_name = $1 and event_id = $2`;
+
+/** Raises marks to the time of the event's work. It locks them in one order, so that handlers cannot deadlock. */
+const MARK = `insert into ${TABLE} as mark (group_name, event_id, seen_at)
+    select distinct group_name, $3 || md5(name), seen_at from ${TABLE}, unnest($4::text[]) name
+    where group_name = $1 and event_id = $2 order by 2
+    on conflict (group_name, event_id) do update set seen_at = greatest(mark.seen_at, excluded.seen_at)`;
+
+/** Renews only the ids that are about to be deleted, because the times of the others tell in which order the work was done. */
+const RENEW = `update ${TABLE} set seen_at = now()
+    where group_name = $1 and event_id = any($2) and seen_at < now() - make_interval(secs => $3)`;
 const DELETE_OLDER = `delete from ${TABLE} where ctid = any(array(
     select ctid from ${TABLE} where group_name = $1 and seen_at < $2::timestamptz - make_interval(secs => $3)
     limit ${DELETED_AT_ONCE} for update skip locked)) returning 1`;
@@ -54,7 +72,10 @@ export interface ExactlyOnceOptions {
 /** The work. It must not commit, roll back or release the connection. If it throws, it is undone and the message comes again. */
 export type TransactionHandler<E, C> = (event: E, transaction: C, message: Message<E>) => unknown;
 
-/** Stores the id of each event in the same transaction as the work, and skips an event whose id is there. */
+/**
+ * Stores the id of each event in the same transaction as the work, and skips an event whose id is there. Only a replay to the present has
+ * work done again, and only if an earlier event of the same row was handled after it.
+ */
 export class ExactlyOnce<E, C extends SqlConnection> {
     readonly #group: GroupRequests;
     readonly #retry: RequestOptions;
@@ -98,18 +119,35 @@ export class ExactlyOnce<E, C extends SqlConnection> {
             if (metadata.table === TABLE) {
                 return;
             }
-            const key = [this.#group.name, id];
+            const group = this.#group.name;
+            const replay = message.replay ? await this.#group.replayToPresent(this.#retry) : undefined;
+            const prefix = replay === undefined ? '' : `replay ${replay} `;
             await inTransaction(this.#pool, async (transaction) => {
-                if ((await transaction.query(ADD, key)).rows.length === 0) {
+                const finds = async (text: string, ...values: unknown[]): Promise<boolean> =>
+                    (await transaction.query(text, [group, ...values])).rows.length > 0;
+                const run = async (): Promise<void> => {
+                    await work(event, transaction, message);
+                    // Work that was told to end may have returned half done.
+                    message.signal.throwIfAborted();
+                    // This also throws if the work has swallowed an error, after which a commit would roll back without one.
+                    if (!(await finds(FIND, prefix + id))) {
+                        throw new Error('the handler has rolled the transaction back; it must throw instead');
+                    }
+                };
+                if (!(await finds(ADD, prefix + id))) {
                     return;
                 }
-                await work(event, transaction, message);
-                // Work that was told to end may have returned half done.
-                message.signal.throwIfAborted();
-                // This also throws if the work has swallowed an error, after which a commit would roll back without one.
-                if ((await transaction.query(FIND, key)).rows.length === 0) {
-                    throw new Error('the handler has rolled the transaction back; it must throw instead');
+                if (replay === undefined) {
+                    await run();
+                    return;
                 }
+                // The events of a row come in their order, so its marks have the last time at which work was done for an earlier one.
+                const {written, undoneBy} = rowMarks(event as ChangeEvent);
+                if ((await finds(ADD, id)) || (await finds(IS_UNDONE, id, prefix, undoneBy))) {
+                    await run();
+                    await transaction.query(FINISH, [group, id]);
+                }
+                await transaction.query(MARK, [group, id, prefix, written]);
             });
             await this.#cleanUpIfDue();
         };
@@ -121,7 +159,7 @@ export class ExactlyOnce<E, C extends SqlConnection> {
         // The work of these messages may be committed. One can become a dead letter while the others are listed.
         for (const state of ['dead', 'unacknowledged', 'dead'] as const) {
             for await (const ids of this.#group.eventIds(state, this.#retry)) {
-                await this.#query(RENEW, [this.#group.name, ids]);
+                await this.#query(RENEW, [this.#group.name, ids, this.#keepMillis / 1000]);
             }
         }
         // After a seek, the group has old events ahead that no list has yet.

@@ -134,14 +134,21 @@ export class GroupRequests {
         return this.#transport.json({method: 'GET', path: this.#path}, options);
     }
 
-    /** Yields the ids of the events of these messages, a page at a time. */
+    /** Resolves to the id of the running replay if its request has said that the consumer keeps rows. */
+    async replayToPresent(options: RequestOptions): Promise<number | undefined> {
+        const {replays}: {replays: {id: number; state: string; to_present: boolean}[]} =
+            await this.#transport.json({method: 'GET', path: `${this.#path}/replays`}, options);
+        return replays.find((replay) => replay.state === 'running' && replay.to_present)?.id;
+    }
+
+    /** Yields the ids of the events of these messages, a page at a time. It leaves out the unacknowledged messages of a replay. */
     async *eventIds(state: 'dead' | 'unacknowledged', options: RequestOptions): AsyncGenerator<string[], void, undefined> {
         const path = `${this.#path}/messages?limit=1000${state === 'dead' ? '&state=dead' : ''}`;
         let next: string | null = null;
         do {
-            const page: {messages: {id: string}[]; next: string | null} =
+            const page: {messages: {id: string; replay?: boolean}[]; next: string | null} =
                 await this.#transport.json({method: 'GET', path: next === null ? path : `${path}&offset=${next}`}, options);
-            yield page.messages.map(({id}) => id);
+            yield page.messages.filter(({replay}) => state === 'dead' || !replay).map(({id}) => id);
             next = page.next;
         } while (next !== null);
     }

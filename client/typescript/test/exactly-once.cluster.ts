@@ -72,3 +72,40 @@ test('undoes the work of a handler that returns after its signal', async () => {
 
     assert.equal(calls, 2);
 });
+
+test('repeats in a replay to the present only the work that a late event has undone', async () => {
+    const name = 'ts-present';
+    const filter = {tables: ['public.orders'], where: "record.note.startsWith('ts-present')"};
+    await client.createGroup({name, filter, accept: ['missing_old_values']});
+    const {rows} = await pool.query<{id: string}>("insert into orders (note) values ('ts-present new') returning id");
+    for (const note of ['ts-present paid', 'ts-present shipped']) {
+        await pool.query('update orders set note = $1 where id = $2', [note, rows[0]?.id]);
+    }
+    const notes: unknown[] = [];
+    const handler = (await client.exactlyOnce(name, pool)).handler((event) => notes.push((event.record as {note: string}).note));
+    const offsets: string[] = [];
+    const handleThree = async (missed: number) => {
+        const stop = new AbortController();
+        let count = 0;
+        await client.consume(name, async (event, message) => {
+            offsets.push(event.offset);
+            if (++count !== missed) {
+                await handler(event, message);
+            }
+            if (count === 3) {
+                stop.abort();
+            }
+        }, {signal: stop.signal});
+    };
+
+    await handleThree(2);
+    const response = await fetch(`${process.env.PENSTOCK_URL?.split(',')[0] ?? ''}/v1/groups/${name}/replays`, {
+        method: 'POST',
+        headers: {authorization: `Bearer ${process.env.PENSTOCK_TOKEN ?? ''}`, 'content-type': 'application/json'},
+        body: JSON.stringify({start: {at: offsets[0]}, changed_rows: 'to_present'}),
+    });
+    assert.equal(response.status, 202);
+    await handleThree(0);
+
+    assert.deepEqual(notes, ['new', 'shipped', 'paid', 'shipped'].map((note) => `ts-present ${note}`));
+});

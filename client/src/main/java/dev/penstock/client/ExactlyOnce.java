@@ -5,13 +5,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the work of a consumer take effect once for each event, if that work is in Postgres. It stores the event's id in the
- * table {@code penstock_processed}, in the same transaction as the work, and skips an event whose id is there. Thread-safe.
+ * table {@code penstock_processed}, in the same transaction as the work, and skips an event whose id is there. Only a replay
+ * {@linkplain Replays.ChangedRows#TO_PRESENT to the present} has work done again, and only if an earlier event of the same row was handled after it.
+ * Thread-safe.
  *
  * <pre>{@code
  * ExactlyOnce once = ExactlyOnce.open(client, "balances", dataSource);
@@ -80,7 +83,10 @@ public final class ExactlyOnce {
             requireNative(message.event().isNative());
             // If the table is published, each stored id would otherwise cause the next event.
             if (!message.event().table().equals(ProcessedEvents.TABLE)) {
-                inTransaction(transaction -> process(message, work, transaction));
+                Optional<String> replay = message.replay() ? replayToPresent() : Optional.empty();
+                inTransaction(transaction -> replay.isPresent()
+                        ? bringToPresent(message, "replay " + replay.get() + " ", work, transaction)
+                        : process(message, work, transaction));
                 cleanUpIfDue();
             }
         };
@@ -91,15 +97,45 @@ public final class ExactlyOnce {
         if (!processed.add(transaction, id)) {
             return false;
         }
+        run(message, work, transaction, id);
+        return true;
+    }
+
+    /** Returns the id of the running replay if its request has said that the consumer keeps rows. */
+    private Optional<String> replayToPresent() {
+        return client.replays(processed.group()).list().stream()
+                .filter(replay -> replay.active() && replay.toPresent())
+                .map(replay -> String.valueOf(replay.id()))
+                .findFirst();
+    }
+
+    /** The events of a row come in their order, so its marks have the last time at which work was done for an earlier one. */
+    private boolean bringToPresent(Message message, String prefix, Handler work, Connection transaction)
+            throws Exception {
+        String id = message.event().id();
+        if (!processed.add(transaction, prefix + id)) {
+            return false;
+        }
+        RowMarks marks = RowMarks.of(message.event());
+        boolean isDue = processed.add(transaction, id) || processed.isUndone(transaction, id, prefix, marks.undoneBy());
+        if (isDue) {
+            run(message, work, transaction, prefix + id);
+            processed.finish(transaction, id);
+        }
+        processed.mark(transaction, id, prefix, marks.written());
+        return isDue;
+    }
+
+    /** @param added an id that this transaction has added */
+    private void run(Message message, Handler work, Connection transaction, String added) throws Exception {
         work.handle(message, transaction);
         if (Thread.interrupted()) {
             throw new InterruptedException("the handler was interrupted, so its work may be incomplete");
         }
         // This also throws if the work has swallowed an error, after which a commit would roll back without one.
-        if (!processed.contains(transaction, id)) {
+        if (!processed.contains(transaction, added)) {
             throw new IllegalStateException("the handler has rolled the transaction back; it must throw instead");
         }
-        return true;
     }
 
     /** Deletes the old ids of events that the group cannot deliver again by itself, and returns their number. */
@@ -127,9 +163,12 @@ public final class ExactlyOnce {
         String next = null;
         do {
             GroupMessages page = client.messages(processed.group(), state, next, MESSAGES_PER_PAGE, false);
-            List<String> ids =
-                    page.messages().stream().map(GroupMessages.Unsettled::id).toList();
-            inTransaction(transaction -> processed.renew(transaction, ids));
+            // The old id of an event that waits in a replay would look as if its work had just been done.
+            List<String> ids = page.messages().stream()
+                    .filter(message -> state != null || !message.replay())
+                    .map(GroupMessages.Unsettled::id)
+                    .toList();
+            inTransaction(transaction -> processed.renew(transaction, ids, keep.toMillis() / 1000.0));
             next = page.next().orElse(null);
         } while (next != null);
     }

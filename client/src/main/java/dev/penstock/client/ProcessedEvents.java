@@ -1,5 +1,6 @@
 package dev.penstock.client;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The rows of one group in the table of {@link ExactlyOnce}, whose key is (group, event id). The client for TypeScript uses the
- * same table. Each method runs in the caller's transaction. Immutable.
+ * same table. A replay to the present also keeps its {@link RowMarks} there, in place of ids. Each method runs in the caller's transaction. Immutable.
  */
 record ProcessedEvents(String group) {
 
@@ -44,9 +45,42 @@ record ProcessedEvents(String group) {
         return first(connection, sql, group, id).isPresent();
     }
 
-    int renew(Connection connection, List<String> ids) throws SQLException {
-        String sql = "update penstock_processed set seen_at = now() where group_name = ? and event_id = any(?)";
-        return update(connection, sql, group, connection.createArrayOf("text", ids.toArray()));
+    /** Returns whether one of these marks has a later time than the work of the event. */
+    boolean isUndone(Connection connection, String id, String prefix, List<String> marks) throws SQLException {
+        String sql = """
+                select 1 from penstock_processed done join penstock_processed mark using (group_name)
+                where group_name = ? and done.event_id = ? and mark.seen_at > done.seen_at
+                  and mark.event_id = any(array(select ? || md5(name) from unnest(?::text[]) name))""";
+        return first(connection, sql, group, id, prefix, texts(connection, marks))
+                .isPresent();
+    }
+
+    /** Stores the time at which the work has ended, because work that began meanwhile may have been overwritten. */
+    void finish(Connection connection, String id) throws SQLException {
+        String sql = "update penstock_processed set seen_at = clock_timestamp() where group_name = ? and event_id = ?";
+        update(connection, sql, group, id);
+    }
+
+    /** Raises these marks to the time of the event's work. It locks them in one order, so that handlers cannot deadlock. */
+    void mark(Connection connection, String id, String prefix, List<String> marks) throws SQLException {
+        String sql = """
+                insert into penstock_processed as mark (group_name, event_id, seen_at)
+                select distinct group_name, ? || md5(name), seen_at from penstock_processed, unnest(?::text[]) name
+                where group_name = ? and event_id = ? order by 2
+                on conflict (group_name, event_id) do update set seen_at = greatest(mark.seen_at, excluded.seen_at)""";
+        update(connection, sql, prefix, texts(connection, marks), group, id);
+    }
+
+    /** Renews only the ids that are about to be deleted, because the times of the others tell in which order the work was done. */
+    int renew(Connection connection, List<String> ids, double keepSeconds) throws SQLException {
+        String sql = """
+                update penstock_processed set seen_at = now()
+                where group_name = ? and event_id = any(?) and seen_at < now() - make_interval(secs => ?)""";
+        return update(connection, sql, group, texts(connection, ids), keepSeconds);
+    }
+
+    private static Array texts(Connection connection, List<String> values) throws SQLException {
+        return connection.createArrayOf("text", values.toArray());
     }
 
     /** Returns the time of the database's clock, as text. */
