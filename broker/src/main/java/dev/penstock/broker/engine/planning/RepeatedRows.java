@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows of which a replay repeats events, by the hashes in the index of their batches. A later event that meets one of them has to be
  * repeated too, and so its other keys join them. A whole table counts as repeated after a truncate, after a {@link KeyMigration}, and when
- * {@link #MAX_KEYS} is reached. So it does if the range has rows without hashes, as soon as any row of the table is updated or deleted. One thread.
+ * {@link #MAX_KEYS} is reached. So it does if the range has rows without hashes, as soon as any row of the table is updated or deleted, and
+ * after a repeated update or delete of a row without a key, because a consumer may find that row by fewer than all its values. One thread.
  */
 public final class RepeatedRows {
 
@@ -66,8 +67,8 @@ public final class RepeatedRows {
             Table table = open(batch, i, row);
             table.hasUnknownRows |= isUnknown(row);
             boolean isKnown = table.keys.has(row.key()) || table.keys.has(row.oldKey());
-            table.uncounted += isKnown || row.isBarrier() ? 0 : 1;
-            table.isWhole |= row.isBarrier();
+            table.uncounted += (isKnown && !appendsRow(batch, i)) || row.isBarrier() ? 0 : 1;
+            table.isWhole |= row.isBarrier() || changesKeylessRow(batch, i, row);
             keep(table, row, false);
         }
     }
@@ -92,12 +93,24 @@ public final class RepeatedRows {
             changed += table.uncounted;
             table.uncounted = 0;
             table.isWhole = true;
+        } else if (table.isWhole && appendsRow(batch, i)) {
+            changed++;
         } else if (isKnown ? !table.keys.isMarked(row.key()) && !table.keys.isMarked(row.oldKey()) : table.isWhole) {
             changed++;
             table.uncounted = Math.max(0, table.uncounted - (isKnown ? 1 : 0));
         }
+        table.isWhole |= changesKeylessRow(batch, i, row);
         keep(table, row, true);
         return true;
+    }
+
+    /** An insert without a key is a row of its own, even if the table has an equal one. */
+    private static boolean appendsRow(LogBatch batch, int i) {
+        return batch.columns().keyHash(i) == 0 && batch.columns().action(i) == Action.INSERT;
+    }
+
+    private static boolean changesKeylessRow(LogBatch batch, int i, KeyOrder row) {
+        return batch.columns().keyHash(i) == 0 && !isUnknown(row) && !addsRow(batch, i);
     }
 
     private static boolean isUnknown(KeyOrder row) {
