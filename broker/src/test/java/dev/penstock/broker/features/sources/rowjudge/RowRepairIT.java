@@ -1,0 +1,266 @@
+package dev.penstock.broker.features.sources.rowjudge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.client.ExactlyOnce;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.Schema;
+import dev.penstock.testkit.Seed;
+import dev.penstock.testkit.TestPostgres;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Holds the {@link RepairLaw} against replays, redrives and seeks after random writes, some of which the handler has rejected. */
+@Tag("slow")
+class RowRepairIT {
+
+    private static final String KEYLESS = "create table @ (id int, n int)";
+    private static final String FULL = KEYLESS + "; alter table @ replica identity full";
+
+    private enum Shape {
+        KEYED("create table @ (id int primary key, n int)", false),
+        WITHOUT_KEY(FULL, false),
+        EQUAL_ROWS(FULL, true),
+        WITHOUT_IDENTITY(KEYLESS, true);
+
+        final String definition;
+
+        /** Whether the table gets only inserts and truncates. */
+        final boolean appends;
+
+        Shape(String definition, boolean appends) {
+            this.definition = definition;
+            this.appends = appends;
+        }
+    }
+
+    private enum Repair {
+        TO_PRESENT,
+        RANGE_ONLY,
+        REDRIVE,
+        SEEK
+    }
+
+    private static InProcessCluster cluster;
+    private static Api api;
+    private static Database database;
+    private static Source source;
+    private static Connection connection;
+
+    private Dice dice;
+    private int version;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = InProcessCluster.own(1, TestPostgres.started(), new Schema.Notes());
+        api = new Api(cluster);
+        database = new Database(cluster.postgres(), "repaired", new Publication(true, false));
+        connection = cluster.postgres().connect("repaired");
+        source = new Source(api, "repaired");
+        source.add(database);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        try (InProcessCluster _ = cluster) {
+            api.send("DELETE", "sources/" + source.name, Map.of());
+            connection.close();
+            database.close();
+        }
+    }
+
+    static Stream<Arguments> repairs() {
+        return Stream.of(Shape.values())
+                .flatMap(shape -> Stream.of(Repair.values()).map(repair -> Arguments.of(shape, repair)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("repairs")
+    void shouldEndWithTheRowsOfTheTable(Shape shape, Repair repair) throws Exception {
+        dice = new Dice(Seed.VALUE + 31L * shape.ordinal() + repair.ordinal());
+        String table = (shape + "_" + repair).toLowerCase(Locale.ROOT);
+        create(table, shape.definition);
+        RepairLaw remembering = new RepairLaw(api, group(table, table + "_ids"), shape.appends);
+        RepairLaw once = exactlyOnce(table, shape.appends);
+        List<String> before = write(table, shape, 3);
+        long start = source.end();
+        List<String> incident = write(table, shape, 8);
+        long until = source.end();
+        List<String> after = write(table, shape, 4);
+        Set<String> faulty = incident.stream().filter(_ -> dice.oneIn(2)).collect(Collectors.toSet());
+        List<String> all =
+                Stream.of(before, incident, after).flatMap(List::stream).toList();
+
+        for (RepairLaw consumer : List.of(remembering, once)) {
+            consumer.handle(all.size(), faulty);
+            String path = "groups/" + consumer.group;
+            switch (repair) {
+                case TO_PRESENT -> consumer.replay(range(start, until, "to_present"));
+                case RANGE_ONLY -> consumer.replay(range(start, until, "range_only"));
+                case SEEK -> {
+                    api.post(path + "/seek", Map.of("to", at(start)));
+                    consumer.handle(incident.size() + after.size(), Set.of());
+                }
+                case REDRIVE -> {
+                    Api.Response response = api.send("POST", path + "/redrive", Map.of());
+                    if (response.isSuccess()) {
+                        consumer.handle(faulty.size(), Set.of());
+                    } else {
+                        assertThat(response.body().toString()).contains("REDRIVE_REFUSED");
+                    }
+                }
+            }
+            if (repair != Repair.TO_PRESENT) {
+                assertThat(consumer.mails).as(consumer.group).doesNotHaveDuplicates();
+                // These are the repairs that the manual lets a replay to the present follow.
+                if (repair != Repair.SEEK || consumer == once) {
+                    consumer.replay(range(start, until, "to_present"));
+                }
+            }
+            consumer.requireRows(database.rows(table));
+            assertThat(consumer.mails).as(consumer.group).containsAll(all);
+        }
+
+        int mails = once.mails.size();
+        once.replay(range(start, until, "to_present"));
+        assertThat(once.mails).as("the mails after a replay without need").hasSize(mails);
+    }
+
+    @Test
+    void shouldRepeatOnlyTheWorkThatALateEventHasUndone() throws Exception {
+        create("orders", Shape.KEYED.definition);
+        RepairLaw once = exactlyOnce("orders", false);
+        long start = source.end();
+        List<String> ids = commit(
+                "orders",
+                "insert into @ values (1, 0), (2, 0)",
+                "update @ set n = 1 where id = 1",
+                "update @ set n = 1 where id = 2",
+                "update @ set id = 3 where id = 1",
+                "update @ set n = 2 where id = 3");
+        once.handle(ids.size(), Set.of(ids.get(2)));
+        once.mails.clear();
+
+        once.replay(range(start, source.end(), "to_present"));
+
+        once.requireRows(database.rows("orders"));
+        assertThat(once.mails).containsExactly(ids.get(2), ids.get(4), ids.get(5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCountAndRepeatEachRowThatAReplayedTruncateErases(boolean isFull) throws Exception {
+        String table = "visits_" + isFull;
+        create(table, isFull ? FULL : KEYLESS);
+        RepairLaw consumer = new RepairLaw(api, group(table, table), true);
+        long start = source.end();
+        int events = commit(table, "insert into @ values (1)", "truncate @", "insert into @ values (2)")
+                .size();
+        long until = source.end();
+        events += commit(table, "insert into @ select i % 3 from generate_series(1, 10) i")
+                .size();
+        consumer.handle(events, Set.of());
+        String path = "groups/" + table + "/replays";
+
+        JsonNode plan = api.post(path, Map.of("start", at(start), "until", at(until), "dry_run", true));
+        Api.Response unchosen = api.send("POST", path, Map.of("start", at(start), "until", at(until)));
+        consumer.replay(range(start, until, "to_present"));
+
+        assertThat(plan.path("changed_rows").asInt()).isEqualTo(10);
+        assertThat(unchosen.body().toString()).contains("ROWS_CHANGED");
+        consumer.requireRows(database.rows(table));
+    }
+
+    private static Map<String, ?> range(long start, long until, String way) {
+        return Map.of("start", at(start), "until", at(until), "changed_rows", way);
+    }
+
+    private static Map<String, ?> at(long offset) {
+        return Map.of("at", Long.toString(offset));
+    }
+
+    private static void create(String table, String definition) throws Exception {
+        database.execute((definition + "; alter publication penstock add table @").replace("@", table));
+        source.catchUp(database);
+    }
+
+    private static String group(String table, String name) throws Exception {
+        api.post(
+                "groups",
+                Map.of("name", name, "stream", source.name, "filter", Map.of("tables", List.of("public." + table))));
+        return name;
+    }
+
+    private static RepairLaw exactlyOnce(String table, boolean appends) throws Exception {
+        String group = group(table, table + "_once");
+        return new RepairLaw(api, group, appends, ExactlyOnce.open(cluster.client(), group, pool()));
+    }
+
+    /** Returns a pool of the one connection. */
+    private static DataSource pool() {
+        ClassLoader loader = RowRepairIT.class.getClassLoader();
+        Object lent = Proxy.newProxyInstance(loader, new Class<?>[] {Connection.class}, (_, method, arguments) -> {
+            try {
+                return method.getName().equals("close") ? null : method.invoke(connection, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
+        return (DataSource) Proxy.newProxyInstance(loader, new Class<?>[] {DataSource.class}, (_, _, _) -> lent);
+    }
+
+    /** The first statement always has an event, so that no range is empty. */
+    private List<String> write(String table, Shape shape, int count) throws Exception {
+        List<String> statements = new ArrayList<>(List.of("insert into @ values (" + (100 + ++version) + ", 0)"));
+        Stream.generate(() -> draw(shape)).limit(count).forEach(statements::add);
+        return commit(table, statements.toArray(String[]::new));
+    }
+
+    private String draw(Shape shape) {
+        int id = dice.below(3);
+        String isFree = "not exists (select from @ where id = " + id + ")";
+        if (dice.oneIn(shape.appends ? 6 : 20)) {
+            return "truncate @";
+        }
+        if (shape.appends) {
+            return "insert into @ values (" + id + ", 0)";
+        }
+        String any = "id = (select min(id) from @)";
+        return switch (dice.below(6)) {
+            case 0 -> "insert into @ select " + id + ", " + ++version + " where " + isFree;
+            case 1 -> "update @ set id = " + id + " where " + any + " and " + isFree;
+            case 2 -> "delete from @ where " + any;
+            default -> "update @ set n = " + ++version + " where " + any;
+        };
+    }
+
+    /** Returns the ids of the events. */
+    private static List<String> commit(String table, String... statements) throws Exception {
+        int before = source.events.size();
+        database.commit(
+                Stream.of(statements).map(sql -> sql.replace("@", table)).toList());
+        source.catchUp(database);
+        return source.events.stream()
+                .skip(before)
+                .map(event -> event.path("id").asText())
+                .toList();
+    }
+}
