@@ -63,7 +63,7 @@ final class ReplayHandler {
                             .limit(Replay.MAX_EARLIER)
                             .toList());
         }
-        if (state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+        if (state.counters().supports(Feature.REPLAY_OUTCOMES)) {
             ReplayOutcomeTable.begin(entry.tx, group.id, entry.index);
         }
         long logFrom = Math.max(c.from(), stream.earliest());

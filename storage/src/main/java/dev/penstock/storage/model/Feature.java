@@ -94,7 +94,9 @@ public enum Feature {
             12,
             "The identity of rows in the version of a table, and an identity index as the key in place of the primary key."),
     BLOCKED_TABLES(12, "Rows `0c` that block a whole table, and no limit of blocked keys in the check of a grant."),
-    OUTAGES(12, "The outages that count for delays (`3d`), and the ends of delays in delay time.");
+    OUTAGES(12, "The outages that count for delays (`3d`), and the ends of delays in delay time."),
+    REPLAY_OUTCOMES(12, "The counts of the dead letters and discarded messages of replays (`3c`)."),
+    CHOSEN_EVENTS(12, "The filter of a replay (command 96, rows `37` and `38`), and the discards of a group (its field 68).");
 
     /** The feature level of this program. It becomes that of the cluster when the upgrade is finished. */
     public static final int LATEST_LEVEL =

@@ -55,7 +55,7 @@ public record DiscardPlan(
                             + "' cannot discard by a filter or a range, which only a group of changes or a webhook can;"
                             + " discard one message by its offset, or move it with a seek");
         }
-        if (!Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel())) {
+        if (!Feature.CHOSEN_EVENTS.isIn(view.featureLevel())) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "a discard takes a filter or a range only when the upgrade of the cluster is finished");

@@ -32,7 +32,7 @@ final class ReplayRequests {
                             + "' has the mode rows, which delivers rows as they are now, so it cannot get old"
                             + " events again; give it a backfill");
         }
-        if (!wanted.filter().equals(EventFilter.ALL) && !Feature.SOURCE_DEFINITIONS.isIn(view.featureLevel())) {
+        if (!wanted.filter().equals(EventFilter.ALL) && !Feature.CHOSEN_EVENTS.isIn(view.featureLevel())) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "a replay takes a filter only when the upgrade of the cluster is finished");
