@@ -265,7 +265,7 @@ paths:
       tags:
       - groups
       summary: Change the given settings.
-      description: "A new filter or mode applies from `scan` on. `stream` and `key_columns` cannot be changed. A `transform` keeps the parts that the request does not name, and `{}` removes all. An empty `dead_letter_group` removes it."
+      description: "A new filter or mode applies from `scan` on, and the group drops the unacknowledged messages that it excludes. `stream` and `key_columns` cannot be changed. A `transform` keeps the parts that the request does not name, and `{}` removes all. An empty `dead_letter_group` removes it."
       security:
       - bearer:
         - admin
@@ -527,8 +527,8 @@ paths:
       operationId: discardMessage
       tags:
       - groups
-      summary: "Remove one message from a group, without a receipt."
-      description: The event stays in the stream. A repeated request gets 404.
+      summary: "Remove one message from a group without a receipt, or all that a filter and a range select."
+      description: "The events stay in the stream. A repeated request gets 404 for an `offset`, and is safe if its `until` is an offset."
       security:
       - bearer:
         - admin
@@ -540,14 +540,14 @@ paths:
           pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
         required: true
       requestBody:
-        required: true
+        required: false
         content:
           application/json:
             schema:
               $ref: "#/components/schemas/DiscardMessageRequest"
       responses:
         "200":
-          description: Only a seek makes the group deliver the message again.
+          description: Only a seek or a replay makes the group deliver the messages again.
           headers:
             penstock-log-index:
               $ref: "#/components/headers/LogIndex"
@@ -556,7 +556,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Discarded"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -564,11 +564,11 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.UPGRADE_UNFINISHED"
         "410":
-          $ref: "#/components/responses/Problem.OFFSET_ABANDONED"
+          $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/groups/{group}/accept-loss:
     post:
       operationId: acceptLoss
@@ -6880,7 +6880,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED.FILL_REFUSED.REPLAY_REFUSED.ROWS_CHANGED.MASTER_KEY"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.FILL_REFUSED.REPLAY_REFUSED.ROWS_CHANGED.MASTER_KEY.UPGRADE_UNFINISHED"
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
@@ -7746,8 +7746,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.GROUP_CHANGED.FILL_REFUSED.REPLAY_REFUSED.ROWS_CHANGED.MASTER_KEY:
-      description: The group was changed meanwhile (`GROUP_CHANGED`). A stream cannot be filled with this range of the archive (`FILL_REFUSED`). Another replay of the group prevents this (`REPLAY_REFUSED`). Rows of the range have changed since (`ROWS_CHANGED`). The master key is missing or not the same on all nodes (`MASTER_KEY`).
+    Problem.GROUP_CHANGED.FILL_REFUSED.REPLAY_REFUSED.ROWS_CHANGED.MASTER_KEY.UPGRADE_UNFINISHED:
+      description: The group was changed meanwhile (`GROUP_CHANGED`). A stream cannot be filled with this range of the archive (`FILL_REFUSED`). Another replay of the group prevents this (`REPLAY_REFUSED`). Rows of the range have changed since (`ROWS_CHANGED`). The master key is missing or not the same on all nodes (`MASTER_KEY`). The cluster's upgrade is not finalized (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -9753,9 +9753,19 @@ components:
       properties:
         offset:
           $ref: "#/components/schemas/OffsetInput"
-          description: "The offset of a message that is `in_flight`, `delayed`, `ready` or `dying`."
-      required:
-      - offset
+          description: "The offset of a message that is `in_flight`, `delayed`, `ready` or `dying`. It excludes the other members."
+        filter:
+          $ref: "#/components/schemas/Filter"
+          description: Removes the group's events that this filter selects too.
+        start:
+          $ref: "#/components/schemas/Start"
+          description: Removes only the events from this position on.
+        until:
+          $ref: "#/components/schemas/Start"
+          description: Removes only the events before this position. By default the range ends with what is stored now.
+        dry_run:
+          type: boolean
+          description: "Counts the messages, and changes nothing. The default is `false`."
       additionalProperties: false
     Discarded:
       type: object
@@ -9763,6 +9773,20 @@ components:
         discarded:
           type: integer
           format: int32
+          description: "The number of messages that were removed, or that a dry run has found."
+        in_flight:
+          type: integer
+          format: int64
+          description: The number of further ones that consumers have. They are removed if they are not acknowledged.
+        until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The offset after the range. A request with this end removes no event that has arrived since.
+        warnings:
+          type: array
+          items:
+            type: string
+          description: Sentences about what the consumer is left with.
       required:
       - discarded
     Disk:
@@ -12871,6 +12895,9 @@ components:
         until:
           $ref: "#/components/schemas/Start"
           description: The range has only the events before this position. The default is `latest`.
+        filter:
+          $ref: "#/components/schemas/Filter"
+          description: Repeats only those of the group's events in the range that this filter selects too.
         archive:
           type: string
           pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
@@ -14434,7 +14461,7 @@ components:
         events:
           type: integer
           format: int64
-          description: The number of events in the range that the group's filter selects.
+          description: The number of events in the range that the group's filter and that of the request select.
         changed_rows:
           type: integer
           format: int64
@@ -14452,7 +14479,19 @@ components:
         settled:
           type: integer
           format: int64
-          description: Those of them that are acknowledged or dead letters.
+          description: "Those of them that are acknowledged, dead letters or discarded. A replay is `done` when all are settled."
+        acknowledged:
+          type: integer
+          format: int64
+          description: The settled messages that a consumer has acknowledged. A replay that began below feature level 12 lacks this count and the next two.
+        dead_letters:
+          type: integer
+          format: int64
+          description: Those that have become dead letters.
+        discarded:
+          type: integer
+          format: int64
+          description: "Those that an operator has discarded, or that a changed filter has excluded."
         started_at:
           type: string
           format: date-time
@@ -14461,6 +14500,11 @@ components:
           - string
           - "null"
           description: "Why it has failed, or why it gets no further with the archive."
+        warnings:
+          type: array
+          items:
+            type: string
+          description: "Sentences about rows that it can have left in old states, with the command that corrects them."
       required:
       - state
       - start
@@ -15754,7 +15798,7 @@ components:
           type: array
           items:
             type: string
-          description: Sentences about the gaps that the group has before it.
+          description: "Sentences about the gaps that the group has before it, and about rows that the seek can leave in old states, with the command that corrects them."
       required:
       - from
       - to
@@ -17919,6 +17963,7 @@ components:
           - documents
           - timer
           - fill
+          - replay
         name:
           type: string
           description: "For a backfill its source and its number, such as `main/3`."
