@@ -1,14 +1,9 @@
 package dev.penstock.testkit;
 
-import static org.awaitility.Awaitility.await;
-
-import dev.penstock.client.Alert;
-import dev.penstock.client.PenstockClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,12 +20,10 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
 
     private final InProcessNodes nodes;
     private final TestPostgres postgres;
-    private final boolean isShared;
 
-    private InProcessCluster(InProcessNodes nodes, TestPostgres postgres, boolean isShared) {
+    private InProcessCluster(InProcessNodes nodes, TestPostgres postgres) {
         this.nodes = nodes;
         this.postgres = postgres;
-        this.isShared = isShared;
     }
 
     /** What a test does just before a crash, so that the crash meets work in flight. */
@@ -64,13 +57,14 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
         lines.add(
                 "source: { url: '%s', password: { file: source.password }, slot: %s, publication: %s, bigint: number }"
                         .formatted(postgres.url(ROLE, TestPostgres.DATABASE), schema.slot(), PUBLICATION));
-        return new InProcessCluster(new InProcessNodes(nodes, lines), postgres, false);
+        return new InProcessCluster(new InProcessNodes(nodes, lines), postgres);
     }
 
-    /** Gives nodes that have no source a new Postgres, which they do not read yet. Closing the result leaves them without a source again. */
-    static InProcessCluster borrowing(InProcessNodes nodes, Schema schema) throws IOException, SQLException {
-        InProcessCluster cluster = new InProcessCluster(nodes, TestPostgres.started(), true);
+    /** Starts three new nodes without a source, and a new Postgres that they do not read yet. */
+    static InProcessCluster withoutSource(Schema schema) throws IOException, SQLException {
+        InProcessCluster cluster = new InProcessCluster(new InProcessNodes(3, List.of()), TestPostgres.started());
         schema.create(cluster.postgres);
+        cluster.startStopped();
         return cluster;
     }
 
@@ -181,53 +175,7 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
     @Override
     public void close() throws IOException {
         try (postgres) {
-            if (isShared) {
-                deleteAll();
-                awaitNothingLeft();
-            } else {
-                nodes.close();
-            }
+            nodes.close();
         }
-    }
-
-    /** An alert outlasts its cause by a few seconds, and reaches the followers after the leader. */
-    private void awaitNothingLeft() {
-        await("a shared cluster without what this class has left in it")
-                .pollDelay(Duration.ZERO)
-                .until(this::leftovers, List::isEmpty);
-    }
-
-    private List<String> leftovers() {
-        List<String> left = new ArrayList<>();
-        client().resources().export().properties().stream()
-                .filter(section -> !section.getValue().isEmpty())
-                .forEach(section -> left.add(section.toString()));
-        for (int node = 0; node < urls().size(); node++) {
-            client(node).alerts().list().stream()
-                    .filter(InProcessCluster::isLeftover)
-                    .forEach(alert -> left.add(alert.code() + ": " + alert.summary()));
-        }
-        return left;
-    }
-
-    /**
-     * Nearly every loan ends with an alert of the severity info, and the export has its cause. An alert about a node comes from the
-     * machine, such as a full disk, or ends by itself, such as one about denied requests.
-     */
-    private static boolean isLeftover(Alert alert) {
-        return alert.needsAction() && !alert.subjectKind().equals("node");
-    }
-
-    private void deleteAll() {
-        nodes.startStopped();
-        // Until then a node can list the sources and streams of an earlier time.
-        awaitReady();
-        PenstockClient client = client();
-        client.sources().list().forEach(source -> deleteSource(source.name()));
-        // The other streams have no source, such as those that were filled from an archive.
-        client.streams().forEach(stream -> deleteSource(stream.name()));
-        client.keys().stream()
-                .filter(key -> !List.of("ADMIN", "STRANGER").contains(key.id()))
-                .forEach(key -> client.revokeKey(key.id(), false));
     }
 }

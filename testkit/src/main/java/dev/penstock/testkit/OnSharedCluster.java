@@ -8,8 +8,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Lends the class three nodes that run in this JVM, with a new Postgres as their only source. A constructor or a method gets them
- * through a parameter of the type {@link TestCluster} or {@link InProcessCluster}. The class has the nodes for itself, and what it has
- * created is deleted before they are lent again. If a resource or an alert remains after that, the class fails and the nodes end.
+ * through a parameter of the type {@link TestCluster} or {@link InProcessCluster}. The tests of the class share the nodes.
+ * No later class gets them, because the offsets of a stream with a used name do not begin at 0.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -18,6 +18,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public @interface OnSharedCluster {
     Class<? extends Schema> value() default Schema.Notes.class;
 
-    /** If true, each test has a loan and a Postgres of its own, and calls {@link TestCluster#addSource} when it has prepared that. */
+    /** If true, each test has nodes and a Postgres of its own, and calls {@link TestCluster#addSource} when it has prepared that. */
     boolean perTest() default false;
 }
