@@ -51,7 +51,7 @@ public enum ErrorCode {
     /** Not 408 or 504, which clients and proxies would repeat by themselves. */
     WAIT_TIMEOUT(409, "The group has not acknowledged everything in time"),
     WAIT_FAILED(409, "The group has given up or lost a message"),
-    OFFSET_ABANDONED(410, "The offset is of events that a restore has abandoned"),
+    OFFSET_ABANDONED(410, "The offset is of a deleted stream, or of events that a restore has abandoned"),
     OFFSET_TRIMMED(410, "The offset is no longer stored"),
     PRECONDITION_FAILED(412, "The condition of the request is false"),
     BODY_TOO_LARGE(413, "The body is too large"),

@@ -5,6 +5,8 @@ import dev.penstock.storage.codec.StoredFormatException;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.LastEvent;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.SourceState.Phase;
 import dev.penstock.storage.model.StreamState;
@@ -108,7 +110,10 @@ final class AppendHandler {
         List<Integer> duplicates =
                 deduplication.duplicates(entry, stream.id(), stream.end(), header, verified.columns());
         claims.record(entry, stream, header, verified.columns());
-        StreamState grown = storeAtEnd(entry, stream, header, batch, duplicates);
+        List<LastEvent> lastEvents = state.counters().supports(Feature.SOURCE_DEFINITIONS)
+                ? LastEvent.allOf(header, verified.columns())
+                : List.of();
+        StreamState grown = storeAtEnd(entry, stream, header, batch, duplicates, lastEvents);
         state.put(grown);
         state.put(source.movedTo(
                 header.last(), header.endsTransaction(), source.bound().max(header.endLsn())));
@@ -122,7 +127,12 @@ final class AppendHandler {
      * @param duplicates places in the batch of duplicate messages to queues
      */
     static StreamState storeAtEnd(
-            ApplyContext entry, StreamState stream, BatchHeader header, byte[] batch, List<Integer> duplicates) {
+            ApplyContext entry,
+            StreamState stream,
+            BatchHeader header,
+            byte[] batch,
+            List<Integer> duplicates,
+            List<LastEvent> lastEvents) {
         long base = stream.end();
         long end = base + header.eventCount();
         long chain = StreamChain.next(stream.chain(), base, BatchCodec.checksum(batch));
@@ -142,7 +152,8 @@ final class AppendHandler {
                         entry.wallMillis,
                         maxCommitMicros,
                         chain,
-                        duplicates));
+                        duplicates,
+                        lastEvents));
         return stream.grown(end, batch.length, chain);
     }
 }

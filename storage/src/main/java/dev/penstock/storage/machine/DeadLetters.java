@@ -45,7 +45,7 @@ final class DeadLetters {
             BatchHeader header,
             String reason) {
         StreamState stream = streamFor(group);
-        state.put(AppendHandler.storeAtEnd(entry, stream, header, batch, List.of()));
+        state.put(AppendHandler.storeAtEnd(entry, stream, header, batch, List.of(), List.of()));
         return new DeadLetter(
                 stream.end(),
                 stream.id(),

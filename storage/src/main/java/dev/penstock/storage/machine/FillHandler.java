@@ -89,7 +89,7 @@ final class FillHandler {
         }
         List<Integer> duplicates =
                 Arrays.stream(c.duplicates()).mapToObj(Math::toIntExact).toList();
-        StreamState grown = AppendHandler.storeAtEnd(entry, stream, header, c.batch(), duplicates);
+        StreamState grown = AppendHandler.storeAtEnd(entry, stream, header, c.batch(), duplicates, List.of());
         state.put(grown);
         entry.grownStreams.add(stream.id());
         if (fill.isDone(grown)) {

@@ -89,6 +89,11 @@ final class MachineState {
         counters.now = next;
     }
 
+    /** Ids are never used again, so this also counts the deletions of earlier releases. */
+    int deletedStreams() {
+        return counters().nextStreamId() - MetaTable.Counters.INITIAL.nextStreamId() - streams.size();
+    }
+
     int takeStreamId() {
         MetaTable.Counters was = counters();
         counters(new MetaTable.Counters(

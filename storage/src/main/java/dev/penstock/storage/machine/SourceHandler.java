@@ -4,6 +4,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.model.DeletedStreams;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.LargeValues;
@@ -11,6 +12,7 @@ import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.SourceState.Phase;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.table.DeletedStreamsTable;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.LargeValueTable;
 import dev.penstock.storage.table.PublishedTable;
@@ -48,9 +50,14 @@ final class SourceHandler {
             return new Rejected(
                     Rejection.SOURCE_CONFLICT, "expected a new name, but a stream " + c.source() + " exists");
         }
+        DeletedStreams deleted = DeletedStreamsTable.get(entry.tx);
+        boolean wasUsed = state.counters().supports(Feature.SOURCE_DEFINITIONS)
+                && deleted.mayInclude(c.source(), state.deletedStreams());
         int streamId = state.takeStreamId();
-        state.put(histories.numbered(
-                new StreamState(streamId, c.source(), 0, 0, 0, StreamChain.EMPTY, Retention.UNLIMITED)));
+        StreamState stream = histories.numbered(
+                new StreamState(streamId, c.source(), 0, 0, 0, StreamChain.EMPTY, Retention.UNLIMITED));
+        state.put(
+                wasUsed ? stream.numbered(stream.numbering().beginningAbove(deleted.end(), entry.wallMillis)) : stream);
         DiskShareTable.set(
                 entry.tx, streamId, DiskShareTable.ofNewStreams(entry.tx).orElse(DiskShare.NONE));
         state.put(SourceState.intended(c.source(), streamId, c.database(), c.slot(), c.publication()));

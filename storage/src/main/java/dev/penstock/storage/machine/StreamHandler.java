@@ -5,6 +5,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.DiskShare;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SlotClaim;
@@ -12,6 +13,7 @@ import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.AddedSourceTable;
 import dev.penstock.storage.table.BackfillTable;
 import dev.penstock.storage.table.BatchMetadata;
+import dev.penstock.storage.table.DeletedStreamsTable;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.FillTable;
@@ -21,6 +23,7 @@ import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.SourceDefinitionTable;
 import dev.penstock.storage.table.TakeoverTable;
+import dev.penstock.storage.table.TrimmedTablesTable;
 import dev.penstock.storage.table.TrimmedTimeTable;
 import dev.penstock.storage.table.UnclaimedTable;
 import java.util.List;
@@ -81,6 +84,11 @@ final class StreamHandler {
             DiskShareTable.set(entry.tx, stream.id(), DiskShare.NONE);
             TrimmedTimeTable.delete(entry.tx, stream.id());
             UnclaimedTable.deleteAll(entry.tx, stream.id());
+            TrimmedTablesTable.delete(entry.tx, stream.id());
+            if (state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+                DeletedStreamsTable.put(
+                        entry.tx, DeletedStreamsTable.get(entry.tx).with(stream));
+            }
             state.remove(entry.tx, stream);
         }
         return new Reply.Trimmed(to, batches.size(), List.of(), more);

@@ -11,6 +11,7 @@ import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ExhaustedTable;
+import dev.penstock.storage.table.TrimmedTablesTable;
 import dev.penstock.storage.table.TrimmedTimeTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +110,9 @@ final class TrimHandler {
         BatchMetadata last = oldest.get(oldest.size() - 1);
         if (state.counters().supports(Feature.TRIMMED_TIMES)) {
             TrimmedTimeTable.raise(entry.tx, stream.id(), last.maxCommitMicros());
+        }
+        if (state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+            TrimmedTablesTable.add(entry.tx, stream.id(), oldest);
         }
         replays.lose(entry, stream, last.endOffset());
         state.put(stream.trimmed(last.endOffset(), bytes));

@@ -5,6 +5,7 @@ import dev.penstock.storage.model.BatchExtent;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TrimmedTables;
 import dev.penstock.storage.model.UnclaimedMessages;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
@@ -13,6 +14,7 @@ import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.ReplayTable;
 import dev.penstock.storage.table.StreamTable;
+import dev.penstock.storage.table.TrimmedTablesTable;
 import dev.penstock.storage.table.TrimmedTimeTable;
 import dev.penstock.storage.table.UnclaimedTable;
 import java.util.List;
@@ -92,6 +94,11 @@ public final class TrimView {
     /** The latest commit time among the deleted events. Empty if none was deleted since the feature level has had this record. */
     public OptionalLong trimmedMicros(int streamId) {
         return TrimmedTimeTable.get(view, streamId);
+    }
+
+    /** The tables of the deleted events. Empty if none was deleted since the feature level has had this record. */
+    public Optional<TrimmedTables> trimmedTables(int streamId) {
+        return TrimmedTablesTable.get(view, streamId);
     }
 
     /** The stream's share of the disk in percent. */

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * How the events of a stream get the offsets and ids that clients see. The state and all plans use <em>stored</em> offsets, which
  * have no holes. <em>Shown</em> offsets are the same until a restored stream diverges from the lost one. There they jump, because
- * clients know the next offsets as those of other events. Nothing here ever changes for an event that is stored.
+ * clients know the next offsets as those of other events. For the same reason a stream with the name of a deleted one jumps before its first
+ * event. Nothing here ever changes for an event that is stored.
  *
  * @param retraces true while a restored stream may be storing again what the lost cluster had at the same offsets
  * @param jumps the oldest first
@@ -95,8 +96,17 @@ public record Numbering(PositionIds ids, boolean retraces, List<Jump> jumps) {
      * other restores of the same backup, which this one cannot know. It has 16 digits, and is exact as a number of JavaScript.
      */
     public Numbering divergedAt(long stored, long wallMillis) {
+        return jumping(stored, wallMillis, shown(stored));
+    }
+
+    /** Begins an empty stream at the time, as {@link #divergedAt} does, and above the end of a former stream even if the clock was set back. */
+    public Numbering beginningAbove(long formerEnd, long wallMillis) {
+        return jumping(0, wallMillis, formerEnd);
+    }
+
+    private Numbering jumping(long stored, long wallMillis, long above) {
         List<Jump> all = new ArrayList<>(jumps);
-        all.add(new Jump(stored, Math.max(wallMillis * 1_000, shown(stored) + 1)));
+        all.add(new Jump(stored, Math.max(wallMillis * 1_000, above + 1)));
         return new Numbering(ids, false, all);
     }
 }

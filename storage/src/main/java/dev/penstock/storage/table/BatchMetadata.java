@@ -8,6 +8,7 @@ import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
+import dev.penstock.storage.model.LastEvent;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param maxCommitMicros largest commit time in the stream up to this batch
  * @param chain digest of the stream, this batch included
  * @param duplicates places in the batch, rising, of duplicate messages to queues
+ * @param lastEvents empty if they are not known
  */
 public record BatchMetadata(
         long baseOffset,
@@ -35,10 +37,12 @@ public record BatchMetadata(
         long wallMillis,
         long maxCommitMicros,
         long chain,
-        List<Integer> duplicates) {
+        List<Integer> duplicates,
+        List<LastEvent> lastEvents) {
 
     public BatchMetadata {
         duplicates = List.copyOf(duplicates);
+        lastEvents = List.copyOf(lastEvents);
     }
 
     public static byte[] key(int streamId, long baseOffset) {
@@ -135,6 +139,10 @@ public record BatchMetadata(
             out.varint(duplicate - before);
             before = duplicate;
         }
+        if (!lastEvents.isEmpty()) {
+            out.varint(lastEvents.size());
+            lastEvents.forEach(last -> out.varint(last.subject()).varint(last.index()));
+        }
         return out.toBytes();
     }
 
@@ -154,7 +162,15 @@ public record BatchMetadata(
             at += in.bounded("a duplicate", eventCount - 1 - at);
             duplicates.add(at);
         }
-        BatchMetadata metadata = new BatchMetadata(
+        List<LastEvent> lastEvents = in.remaining() == 0
+                ? List.of()
+                : in.list(
+                        "last events",
+                        2,
+                        () -> new LastEvent(
+                                in.bounded("a subject", Integer.MAX_VALUE), in.bounded("an event", eventCount - 1)));
+        in.finish();
+        return new BatchMetadata(
                 baseOffset,
                 eventCount,
                 batchBytes,
@@ -163,8 +179,7 @@ public record BatchMetadata(
                 wallMillis,
                 maxCommitMicros,
                 chain,
-                duplicates);
-        in.finish();
-        return metadata;
+                duplicates,
+                lastEvents);
     }
 }

@@ -62,6 +62,10 @@ final class RowKey {
     static final int REPLAY = 0x37;
     static final int EARLIER_REPLAYS = 0x38;
     static final int SOURCE_DEFINITION = 0x39;
+
+    /** What is remembered of deleted streams, and with a stream's id of its deleted events. */
+    static final int DELETED = 0x3a;
+
     static final int REPLAY_OUTCOMES = 0x3c;
     static final int OUTAGES = 0x3d;
 

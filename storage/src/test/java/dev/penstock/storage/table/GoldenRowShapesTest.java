@@ -120,7 +120,8 @@ class GoldenRowShapesTest {
             Long.MIN_VALUE,
             -5,
             Long.MAX_VALUE,
-            List.of(0, 3, Integer.MAX_VALUE - 1));
+            List.of(0, 3, Integer.MAX_VALUE - 1),
+            List.of());
 
     private static final BackfillState BACKFILL = new BackfillState(
             7,

@@ -122,8 +122,9 @@ class GoldenRowsTest {
 
         assertThat(first)
                 .containsExactly(
-                        new BatchMetadata(0, 5, 263, 3, 1000, 5000, micros + 100, 0xe47d1ddc07d6411bL, List.of()),
-                        new BatchMetadata(5, 20, 492, 4, 1250, 5000, micros + 120, CHAIN_1, List.of()));
+                        new BatchMetadata(
+                                0, 5, 263, 3, 1000, 5000, micros + 100, 0xe47d1ddc07d6411bL, List.of(), List.of()),
+                        new BatchMetadata(5, 20, 492, 4, 1250, 5000, micros + 120, CHAIN_1, List.of(), List.of()));
         assertThat(second).as("trimmed").isEmpty();
         byte[] batch = first.get(1)
                 .withBatch(store, 1, Numbering.PLAIN, StreamTables.EMPTY)

@@ -32,7 +32,7 @@ class RangeManifestTest {
                 .put(
                         ColumnFamily.STATE,
                         BatchMetadata.key(1, base),
-                        new BatchMetadata(base, events, batch.length, 1, 2, 3, 4, 5, List.of()).encode()));
+                        new BatchMetadata(base, events, batch.length, 1, 2, 3, 4, 5, List.of(), List.of()).encode()));
     }
 
     private void stream(long end) {

@@ -5,7 +5,7 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.storage.model.StreamState;
 
-/** Turns the offsets that clients send into stored ones, and refuses those that a restore has abandoned. Stateless. */
+/** Turns the offsets that clients send into stored ones, and refuses those that a restore or the deletion of a stream has abandoned. Stateless. */
 public final class ClientOffsets {
 
     private ClientOffsets() {}
@@ -28,11 +28,17 @@ public final class ClientOffsets {
 
     private static Refused abandoned(StreamState stream, long shown) {
         long first = stream.shown(Math.max(stream.stored(shown), stream.earliest()));
+        String cause = stream.stored(shown) == 0
+                ? "the offset is of an earlier stream with the name '" + stream.name()
+                        + "', which was deleted, or was lost in a restore"
+                : "the offset is of events that were stored after the backup from which this cluster was restored, and stream '"
+                        + stream.name() + "' has gone on differently";
+        String advice = stream.stored(shown) == 0
+                ? ", and load the rows again if you keep a copy, because changes between the two streams may be missing"
+                : ", and recognise repeated changes by their ids";
         return new Refused(
                 ErrorCode.OFFSET_ABANDONED,
-                "the offset is of events that were stored after the backup from which this cluster was restored, and stream '"
-                        + stream.name() + "' has gone on differently; continue with the event at "
-                        + Offsets.format(first) + ", and recognise repeated changes by their ids",
+                cause + "; continue with the event at " + Offsets.format(first) + advice,
                 first,
                 stream.shown(stream.end()));
     }

@@ -44,7 +44,8 @@ public final class EventReader {
     public record Page(List<RenderedEvent> events, long next, boolean atEnd) {}
 
     /**
-     * Events from {@code offset} (inclusive) on. Below the earliest: {@link ErrorCode#OFFSET_TRIMMED}. At or above the
+     * Events from {@code offset} (inclusive) on. Below the earliest: {@link ErrorCode#OFFSET_TRIMMED}, unless the
+     * selector {@linkplain TrimmedEvents wants none} of the deleted events. At or above the
      * end of this node: an empty page. So is one before the end if none was wanted of as many as a call looks at.
      */
     public Page read(String stream, long offset, EventSelector selector, int limit, long maxBytes) {
@@ -55,7 +56,7 @@ public final class EventReader {
         }
         try (MachineView view = state.openView()) {
             StreamState of = Streams.named(stream, state, view);
-            long stored = Positions.ofOffset(view, of, offset);
+            long stored = Positions.ofOffset(view, of, TrimmedEvents.passed(view, of, offset, selector));
             ReaderRules rules = new ReaderRules(selector.transforms(), view, of, streamRules);
             return page(view, of, stored, selector, new Filling(selector, rules, limit, maxBytes));
         }

@@ -80,7 +80,10 @@ public final class EventSearch {
         try (StreamScan scan = scan(stream, timeOver)) {
             Positions positions = Positions.uncached();
             StreamState of = scan.stream();
-            long from = positions.first(scan.view(), of, start);
+            StartPosition first = start instanceof StartPosition.AtOffset at
+                    ? new StartPosition.AtOffset(TrimmedEvents.passed(scan.view(), of, at.offset(), wanted.selector()))
+                    : start;
+            long from = positions.first(scan.view(), of, first);
             long to = positions.inside(scan.view(), of, until);
             if (from > to && !(until instanceof StartPosition.Latest)) {
                 throw new Refused(ErrorCode.INVALID_REQUEST, "expected an end that is not before the start");

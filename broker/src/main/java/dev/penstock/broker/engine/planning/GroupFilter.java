@@ -407,6 +407,11 @@ public final class GroupFilter {
         return namesTable(batch, i) && (queue != null || wants(batch.columns().action(i)) || beginsBackfill(batch, i));
     }
 
+    /** Returns whether an event of the subject could match at any offset. */
+    public boolean mayWant(EventSubject subject, StreamNames stream) {
+        return selectsAll || wants(subject, stream, 0, Long.MAX_VALUE);
+    }
+
     /** Whether an event of the subject can match at all, at one of these offsets. */
     boolean wants(EventSubject subject, StreamNames stream, long from, long to) {
         return switch (subject.kind()) {

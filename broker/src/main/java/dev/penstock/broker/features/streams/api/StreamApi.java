@@ -115,7 +115,7 @@ public record StreamApi(
                 API.delete("/v1/streams/{stream}", Access.admin())
                         .named("deleteStream", """
                                 Delete a stream with its events. It must have no source and no groups. A new source \
-                                can then have its name. A repeated request continues the deletion, and gets 404 when \
+                                can then have its name, and its offsets begin above the former ones. A repeated request continues the deletion, and gets 404 when \
                                 that is done.""")
                         .parameters(StreamPath.class)
                         .returns(204, "The stream was deleted.")

@@ -8,6 +8,7 @@ import dev.penstock.base.text.Offsets;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.StreamKind;
 import dev.penstock.storage.model.StreamState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -35,13 +36,14 @@ public final class StreamEnd {
 
     /**
      * Checks the offset of a read that may wait beyond the end. In a restored cluster a very high one is of a jump that another
-     * restore has made, and would never be reached.
+     * restore has made, and would never be reached. In a filled stream it is of another stream than the one which the archive has.
      */
     CompletableFuture<Void> refuseOtherBranches(String stream, long offset, Executor executor) {
-        return offset < Numbering.LOWEST_JUMP
-                        || state.history().flatMap(ClusterHistory::parent).isEmpty()
-                ? CompletableFuture.completedFuture(null)
-                : reaches(stream, offset, executor);
+        boolean hasOthers = StreamKind.of(stream) == StreamKind.FILLED
+                || state.history().flatMap(ClusterHistory::parent).isPresent();
+        return offset >= Numbering.LOWEST_JUMP && hasOthers
+                ? reaches(stream, offset, executor)
+                : CompletableFuture.completedFuture(null);
     }
 
     /** Completes when the stream reaches up to the offset, or the cluster cannot say whether it does. */
