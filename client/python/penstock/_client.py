@@ -147,12 +147,14 @@ class PenstockClient:
         accept: Sequence[str] = (),
         stop: Flag | None = None,
         on_retry: OnRetry | None = None,
+        on_position: Callable[[str], object] | None = None,
     ) -> Generator[Event, None, None]:
         """Follows a stream. Each event comes once and in order, also when a node is lost.
 
         Args:
             at: `earliest`, which is the default, `latest`, or the offset of the first event that you want.
-            after: The offset of the last event that you have. It takes precedence over `at`.
+            after: The offset of the last event that you have, or a position from `on_position`. It takes precedence
+                over `at`.
             tables: Names such as `public.orders`, or patterns such as `audit.*`.
             actions: Such as `insert`.
             where: An expression such as `record.amount > 100`.
@@ -160,20 +162,26 @@ class PenstockClient:
             accept: The limitations to accept, such as `missing_old_values`.
             stop: Ends the loop when it is set.
             on_retry: Learns of each fault that passes. By default that is logged, at most once a minute.
+            on_position: Gets each later position that the loop reaches, also while the filter selects nothing. Save it,
+                and pass it as `after`. It is called when the loop has handled all events before the position.
 
         Raises:
             PenstockError: For a fault that does not pass, such as `OFFSET_TRIMMED`.
         """
         on_retry = QuietLog() if on_retry is None else on_retry
         _check(stream, on_retry)
+        if inspect.iscoroutinefunction(on_position):
+            raise TypeError("expected a plain function as on_position, because only stream_async can await one")
         is_over = _any_set(stop)
         selection = selection_of(tables, actions, where, transform, accept)
         with closing(self._transport(on_retry)) as transport:
             for page in pages(transport, stream, start_of(at, after), selection, is_over):
-                for event in page:
+                for event in page.events:
                     if is_over():
                         return
                     yield event
+                if on_position is not None and page.position is not None:
+                    on_position(page.position)
 
     async def stream_async(
         self,
@@ -188,8 +196,9 @@ class PenstockClient:
         accept: Sequence[str] = (),
         stop: Flag | None = None,
         on_retry: OnRetry | None = None,
+        on_position: Callable[[str], object] | None = None,
     ) -> AsyncGenerator[Event, None]:
-        """Does what `stream` does, for `async for`."""
+        """Does what `stream` does, for `async for`. `on_position` may be an `async` function."""
         on_retry = QuietLog() if on_retry is None else on_retry
         _check(stream, on_retry)
         cancelled = threading.Event()
@@ -198,10 +207,14 @@ class PenstockClient:
         with closing(self._transport(on_retry)) as transport:
             source = pages(transport, stream, start_of(at, after), selection, is_over)
             while page := await in_thread("stream", lambda: next(source, None), cancelled):
-                for event in page:
+                for event in page.events:
                     if is_over():
                         return
                     yield event
+                if on_position is not None and page.position is not None:
+                    saved = on_position(page.position)
+                    if inspect.isawaitable(saved):
+                        await saved
 
     def _transport(self, on_retry: OnRetry) -> Transport:
         return Transport(self._urls, self._token, self._tls, on_retry)

@@ -9,6 +9,7 @@ import select
 import signal
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import unittest
@@ -268,7 +269,11 @@ class ClusterTest(OnCluster):
     def exit_code(self, program: str) -> int:
         """Sends SIGTERM when the program has printed a change."""
         command = [sys.executable, "-Buc", re.sub("shipping|orders", self.name, program)]
-        with subprocess.Popen(command, stdout=subprocess.PIPE) as process:
+        variables = os.environ | {"PYTHONPATH": str(Path(__file__).resolve().parents[1])}
+        with (
+            tempfile.TemporaryDirectory() as directory,
+            subprocess.Popen(command, stdout=subprocess.PIPE, cwd=directory, env=variables) as process,
+        ):
             assert process.stdout
             # A reader begins at the end, wherever that is when it has connected.
             while not select.select([process.stdout], [], [], 0.2)[0]:

@@ -14,8 +14,13 @@ const saved = existsSync(MODEL_FILE) ? readFileSync(MODEL_FILE, 'utf8') : '{"pos
 const model = JSON.parse(saved) as {position: string; orders: [string, Order][]};
 const orders = new Map(model.orders);
 
+function save(position: string): void {
+    writeFileSync(`${MODEL_FILE}.new`, JSON.stringify({position, orders: [...orders]}));
+    renameSync(`${MODEL_FILE}.new`, MODEL_FILE);
+}
+
 const client = new PenstockClient<{'public.orders': Order}>();
-for await (const event of client.stream('main', {from: model.position, tables: ['public.orders']})) {
+for await (const event of client.stream('main', {from: model.position, onPosition: save, tables: ['public.orders']})) {
     if (event.action === 'truncate') {
         orders.clear();
     } else if (event.action === 'gap' || event.action === 'message') {
@@ -28,6 +33,4 @@ for await (const event of client.stream('main', {from: model.position, tables: [
             orders.set(String(event.record.id), {...old, ...event.record});     // large values that did not change are only in the old row
         }
     }
-    writeFileSync(`${MODEL_FILE}.new`, JSON.stringify({position: event.offset, orders: [...orders]}));
-    renameSync(`${MODEL_FILE}.new`, MODEL_FILE);
 }

@@ -21,6 +21,11 @@ export interface FollowOptions extends Start {
     /** Ends the loop. */
     signal?: AbortSignal | undefined;
     onRetry?: OnRetry | undefined;
+    /**
+     * Gets each later position that the loop reaches, also while the filter selects nothing. Save it, and pass it as `after`.
+     * It is called when the loop has handled all events before the position, and the loop waits for a promise that it returns.
+     */
+    onPosition?: ((position: string) => unknown) | undefined;
 }
 
 /** Yields the events of a stream one by one and in order, over any number of connections. */
@@ -29,7 +34,7 @@ export async function* follow<E>(
     stream: string,
     options: FollowOptions,
 ): AsyncGenerator<E, void, undefined> {
-    const {signal, onRetry} = options;
+    const {signal, onRetry, onPosition} = options;
     const retries = new Retries(transport.nodes, {onRetry, retryMillis: Infinity});
     let position = startOf(options);
     let node = '';
@@ -58,6 +63,9 @@ export async function* follow<E>(
                     }
                 }
                 if (isAfter(next, position)) {
+                    if (next !== position) {
+                        await onPosition?.(next);
+                    }
                     position = next;
                     retries.reset();
                 }

@@ -10,16 +10,23 @@ type Offset = string | number | bigint;
 export interface Start {
     /** Begin with the event at this offset, or at `earliest` or `latest`. */
     at?: Offset | undefined;
-    /** Begin with the event after this offset, which is that of the last event that you have. */
+    /** Begin after the offset of the last event that you have, or after a position from `onPosition`. */
     after?: Offset | undefined;
 }
 
 /** Unlike `-1`, this position is refused if the first event is gone. */
 const BEFORE_FIRST = '-000000000000001';
 
+/** The positions from a node that are no plain offsets: that before the first event, and those with the proof of a token. */
+const REPORTED = /^(-0{14}1|(-0{14}1|\d{16})_\S+)$/;
+
 export function startOf({at, after, from}: Start & {from?: Offset | undefined}): Position {
     if ([at, after, from].filter((given) => given !== undefined).length > 1) {
         throw new TypeError("expected only one of 'at', 'after' and 'from'");
+    }
+    const saved = String(after ?? from).trim();
+    if (REPORTED.test(saved)) {
+        return saved;
     }
     const position = positionOf(at ?? after ?? from ?? 'earliest');
     if (at === undefined || !isOffset(position)) {

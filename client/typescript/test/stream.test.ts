@@ -63,6 +63,32 @@ test('yields messages of any form, and goes on after them', async (context) => {
     assert.deepEqual(asked, [offset(0), offset(3)]);
 });
 
+test('reports each position once the events before it are handled, and begins after any of them', async (context) => {
+    const asked: (string | null)[] = [];
+    const control = (id: string): string => `id: ${id}\nevent: control\ndata: {}\n\n`;
+    const [empty, proven] = ['-000000000000001', `${offset(7)}_proof`];
+    const url = await serve(context, (request, response) => {
+        asked.push(request.url.searchParams.get('offset'));
+        begin(response).write(control(empty) + control(empty) + data([1, 2]) + control(offset(2)) + control(proven) + data([8]));
+    });
+    const client = new PenstockClient({url, token});
+    const seen: (string | number)[] = [];
+    const onPosition = async (position: string): Promise<void> => {
+        await new Promise(setImmediate);
+        seen.push(position);
+    };
+
+    for await (const event of client.stream('main', {at: 'latest', onPosition})) {
+        if (seen.push(Number(event.offset)) === 6) {
+            break;
+        }
+    }
+
+    assert.deepEqual(seen, [empty, 1, 2, offset(2), proven, 8]);
+    assert.deepEqual([await read(client, 1, {after: empty}), await read(client, 1, {after: proven})], [[1], [8]]);
+    assert.deepEqual(asked, ['now', empty, proven]);
+});
+
 test('does not ask again for events that the filter rejected', async (context) => {
     const asked: string[] = [];
     const url = await serve(context, (request, response) => {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,11 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
     /** Position after the last server-sent event that was read completely. */
     private String position;
 
+    /** The position that the application knows. */
+    private String reported;
+
+    private Consumer<String> onPosition = reached -> {};
+
     private volatile @Nullable Connection connection;
 
     private record Connection(int url, LiveBody body, BufferedReader lines) {
@@ -51,6 +57,7 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
             case "latest" -> "now";
             default -> options.from();
         };
+        this.reported = position;
         this.path = "/v1/streams/" + Requests.encoded(stream) + "?live=sse"
                 + parameter("tables", String.join(",", options.tables()))
                 + parameter("actions", String.join(",", options.actions()))
@@ -63,6 +70,15 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
 
     private static String parameter(String name, String value) {
         return value.isEmpty() ? "" : "&" + name + "=" + Requests.encoded(value);
+    }
+
+    /**
+     * Has the loop report each later position that it reaches, also while the filter selects nothing. Save it, and continue with
+     * {@link FollowOptions#after}. The observer runs in the loop's thread, when you ask for an event and have had all those before the position.
+     */
+    public EventStream onPosition(Consumer<String> observer) {
+        onPosition = observer;
+        return this;
     }
 
     /** Continues where the previous iterator stopped. */
@@ -86,6 +102,11 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
 
     private boolean awaitEvent() {
         while (ready.isEmpty() && !retries.isOver()) {
+            if (!position.equals(reported)) {
+                onPosition.accept(position);
+                reported = position;
+                continue;
+            }
             Connection open = connection;
             if (open == null) {
                 connection = retries.answer(this::connect).orElse(null);

@@ -3,6 +3,7 @@ package dev.penstock.client;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Start and filter of a loop over a stream. Immutable.
@@ -23,6 +24,9 @@ public record FollowOptions(
         Consumer<PenstockException> onRetry,
         Transform transform,
         List<String> accept) {
+
+    /** The positions that are no plain offsets: that before the first event, and those with the proof of a token. */
+    private static final Pattern REPORTED = Pattern.compile("-0{14}1|(-0{14}1|[0-9]{16})_\\S+");
 
     public FollowOptions {
         tables = List.copyOf(tables);
@@ -50,9 +54,9 @@ public record FollowOptions(
                         : String.format(Locale.ROOT, "%016d", number(position) - 1));
     }
 
-    /** Begins with the event after this offset, which is that of the last event that you have. */
+    /** Begins after the offset of the last event that you have, or after a position from {@link EventStream#onPosition}. */
     public static FollowOptions after(String offset) {
-        return from(Long.toString(number(offset)));
+        return from(REPORTED.matcher(offset.strip()).matches() ? offset.strip() : Long.toString(number(offset)));
     }
 
     private static long number(String offset) {

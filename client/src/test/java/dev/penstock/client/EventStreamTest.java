@@ -66,6 +66,28 @@ class EventStreamTest {
     }
 
     @Test
+    void shouldReportEachPositionOnceTheEventsBeforeItAreHandled() {
+        String passed = "id: 0000000000000007\nevent: control\ndata: {}\n\n";
+        first.responses(200, BEGIN + piece(2, "a", "b") + passed + piece(9, "c", "d"), TYPE);
+        List<String> seen = new ArrayList<>();
+
+        try (EventStream stream =
+                client.follow("main", FollowOptions.at("latest")).onPosition(seen::add)) {
+            for (Event event : stream) {
+                seen.add(event.id());
+                if (event.id().equals("d")) {
+                    break;
+                }
+            }
+        }
+
+        assertThat(seen).containsExactly("a", "b", "0000000000000002", "0000000000000007", "c", "d");
+        for (String position : List.of("-000000000000001", "0000000000000007_proof")) {
+            assertThat(FollowOptions.after(position + "\n").from()).isEqualTo(position);
+        }
+    }
+
+    @Test
     void shouldReadMessagesOfAnyForm() {
         List<String> bodies = List.of("{\"offset\":1}", "[1,{}]", "\"text\"", "19.90", "true", "{\"__value\":{}}");
         first.responses(200, "id: 0000000000000009\nevent: data\ndata: [" + String.join(",", bodies) + "]\n\n", TYPE);

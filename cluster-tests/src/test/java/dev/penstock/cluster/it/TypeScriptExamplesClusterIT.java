@@ -218,8 +218,10 @@ class TypeScriptExamplesClusterIT {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("PENSTOCK_URL", cluster.urls().get(0).toString());
         variables.put("PENSTOCK_TOKEN", cluster.token());
-        try (Application node =
-                Application.start(NpmProject.TYPESCRIPT_CLIENT.directory(), variables, "node", compiled(source))) {
+        // A program can save its position in its working directory.
+        Path script = NpmProject.TYPESCRIPT_CLIENT.directory().resolve(compiled(source));
+        try (Application node = Application.start(
+                directory, variables, "node", script.toAbsolutePath().toString())) {
             program = node;
             node.runUntil(done);
         }
