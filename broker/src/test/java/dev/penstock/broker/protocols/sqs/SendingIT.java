@@ -312,7 +312,10 @@ class SendingIT {
         // then
         await().until(() -> respond("GET", "/v1/streams/crm", "") == 404);
         addCrm("another_slot");
-        assertThat(cluster.get(0, "/v1/streams/crm")).contains("\"latest\":\"0000000000000000\"");
+        assertThat(cluster.get(0, "/v1/streams/crm"))
+                .as("an empty stream above the former offsets")
+                .containsPattern("\"earliest\":\"[1-9]\\d{15}\"")
+                .containsPattern("\"events\":0\\b");
         assertThat(respond("DELETE", "/v1/sources/crm?drop=true", "")).isEqualTo(200);
     }
 
