@@ -110,7 +110,7 @@ final class AppendHandler {
         List<Integer> duplicates =
                 deduplication.duplicates(entry, stream.id(), stream.end(), header, verified.columns());
         claims.record(entry, stream, header, verified.columns());
-        List<LastEvent> lastEvents = state.counters().supports(Feature.SOURCE_DEFINITIONS)
+        List<LastEvent> lastEvents = state.counters().supports(Feature.TRIMMED_TABLES)
                 ? LastEvent.allOf(header, verified.columns())
                 : List.of();
         StreamState grown = storeAtEnd(entry, stream, header, batch, duplicates, lastEvents);

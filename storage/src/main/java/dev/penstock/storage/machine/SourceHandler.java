@@ -51,7 +51,7 @@ final class SourceHandler {
                     Rejection.SOURCE_CONFLICT, "expected a new name, but a stream " + c.source() + " exists");
         }
         DeletedStreams deleted = DeletedStreamsTable.get(entry.tx);
-        boolean wasUsed = state.counters().supports(Feature.SOURCE_DEFINITIONS)
+        boolean wasUsed = state.counters().supports(Feature.USED_NAMES)
                 && deleted.mayInclude(c.source(), state.deletedStreams());
         int streamId = state.takeStreamId();
         StreamState stream = histories.numbered(

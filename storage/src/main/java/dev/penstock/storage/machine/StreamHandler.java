@@ -85,7 +85,7 @@ final class StreamHandler {
             TrimmedTimeTable.delete(entry.tx, stream.id());
             UnclaimedTable.deleteAll(entry.tx, stream.id());
             TrimmedTablesTable.delete(entry.tx, stream.id());
-            if (state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+            if (state.counters().supports(Feature.USED_NAMES)) {
                 DeletedStreamsTable.put(
                         entry.tx, DeletedStreamsTable.get(entry.tx).with(stream));
             }

@@ -111,7 +111,7 @@ final class TrimHandler {
         if (state.counters().supports(Feature.TRIMMED_TIMES)) {
             TrimmedTimeTable.raise(entry.tx, stream.id(), last.maxCommitMicros());
         }
-        if (state.counters().supports(Feature.SOURCE_DEFINITIONS)) {
+        if (state.counters().supports(Feature.TRIMMED_TABLES)) {
             TrimmedTablesTable.add(entry.tx, stream.id(), oldest);
         }
         replays.lose(entry, stream, last.endOffset());

@@ -51,7 +51,7 @@ class TrimmedTablesTest {
         int upgrade = random.nextInt(4);
         for (int step = 0; step < 30; step++) {
             if (step == upgrade) {
-                f.apply(new Command.RaiseFeatureLevel(Feature.SOURCE_DEFINITIONS.level()));
+                f.apply(new Command.RaiseFeatureLevel(Feature.TRIMMED_TABLES.level()));
             }
             EventBatch.Builder batch =
                     new EventBatch.Builder("main", "shop", f.source().last());

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** No offset of a deleted stream means an event of a later stream with its name. */
 class UsedNamesTest {
 
-    private static final Command UPGRADE = new Command.RaiseFeatureLevel(Feature.SOURCE_DEFINITIONS.level());
+    private static final Command UPGRADE = new Command.RaiseFeatureLevel(Feature.USED_NAMES.level());
 
     private final MachineFixture f = new MachineFixture();
 
@@ -100,7 +100,7 @@ class UsedNamesTest {
 
     @Test
     void shouldNumberAsTheReleaseBeforeUntilTheLevelIsRaised() {
-        f.apply(new Command.RaiseFeatureLevel(Feature.SOURCE_DEFINITIONS.level() - 1));
+        f.apply(new Command.RaiseFeatureLevel(Feature.USED_NAMES.level() - 1));
         delete(add("used", 1));
 
         assertThat(add("used", 1).shown(0)).isZero();
