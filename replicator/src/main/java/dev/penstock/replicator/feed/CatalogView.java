@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param micros the database's time, since 1970 UTC
  * @param tables by oid. A table that was asked for and is missing has been dropped.
  * @param composites for the oid of each type that contains a composite type, a digest of the attributes
+ * @param labels for the oid of each type that is based on an enum, the oids of the labels
  */
 public record CatalogView(
         Snapshot snapshot,
@@ -24,7 +25,20 @@ public record CatalogView(
         int databaseOid,
         Map<Integer, TableShape> tables,
         Map<TypeUse, ColumnType> types,
-        Map<Integer, Long> composites) {
+        Map<Integer, Long> composites,
+        Map<Integer, Map<String, Long>> labels) {
+
+    /** Makes a view without enums. */
+    public CatalogView(
+            Snapshot snapshot,
+            Lsn walEnd,
+            long micros,
+            int databaseOid,
+            Map<Integer, TableShape> tables,
+            Map<TypeUse, ColumnType> types,
+            Map<Integer, Long> composites) {
+        this(snapshot, walEnd, micros, databaseOid, tables, types, composites, Map.of());
+    }
 
     /** A type with a modifier. */
     public record TypeUse(int oid, int modifier) {
@@ -42,7 +56,7 @@ public record CatalogView(
     public CatalogView only(int oid) {
         Map<Integer, TableShape> one =
                 table(oid).map(table -> Map.of(oid, table)).orElse(Map.of());
-        return new CatalogView(snapshot, walEnd, micros, databaseOid, one, types, composites);
+        return new CatalogView(snapshot, walEnd, micros, databaseOid, one, types, composites, labels);
     }
 
     /** Returns nothing if the type has been dropped. */

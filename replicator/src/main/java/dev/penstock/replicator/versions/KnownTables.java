@@ -95,6 +95,7 @@ final class KnownTables {
             return;
         }
         current.put(version.tableId(), version);
+        forgetTruncate(version);
         if (version.isDropped()) {
             idsByName.putIfAbsent(version.name(), version.tableId());
         } else {
@@ -105,11 +106,19 @@ final class KnownTables {
     /** Notes the files of a table that needs no new version, so that a truncate and a later alteration do not look like a rewrite. */
     TableVersion keep(Migration unchanged) {
         TableVersion was = unchanged.before().orElseThrow();
+        forgetTruncate(unchanged.after());
         current.put(
                 was.tableId(),
                 NextVersion.copy(
                         was, was.number(), was.state(), unchanged.after().origin()));
         return was;
+    }
+
+    /** A truncate explains the new file of a table without partitions only once. */
+    private void forgetTruncate(TableVersion seen) {
+        if (seen.origin().xid() == 0 && seen.origin().partitions().oids().isEmpty()) {
+            truncatedBy.remove(seen.origin().oid());
+        }
     }
 
     /** Changes nothing. The new version has the next number. */

@@ -7,6 +7,7 @@ import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableOrigin;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.util.Optional;
 
@@ -18,6 +19,13 @@ record Migration(Optional<TableVersion> before, TableVersion after) {
         return before.map(was -> TableChange.between(was, after).stream()
                         .anyMatch(change -> change.kind() != TableChange.Kind.NULLABILITY_CHANGED))
                 .orElse(!after.replaces().isEmpty());
+    }
+
+    /** Returns whether the rows of its table, or of a table above it, may have changed without events. */
+    boolean mayChangeRows() {
+        boolean isFilledPartition =
+                before.isEmpty() && !after.ancestors().isEmpty() && !after.has(TableTrait.BEGINS_EMPTY);
+        return !after.isDerived() && (needsEvent() || isFilledPartition || after.has(TableTrait.NEW_FILE));
     }
 
     boolean needsVersion() {

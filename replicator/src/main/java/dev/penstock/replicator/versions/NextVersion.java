@@ -11,10 +11,13 @@ import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableColumn.OldRows;
 import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableOrigin.Partitions;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,14 +57,23 @@ final class NextVersion {
                 last,
                 number,
                 TableVersion.State.DROPPED,
-                moved(last.origin(), lsn, micros, last.origin().terms()));
+                moved(last.origin(), lsn, micros, 0, last.origin().terms().lasting()));
     }
 
-    private static TableOrigin moved(TableOrigin was, Lsn lsn, long micros, TableOrigin.Terms terms) {
+    static TableVersion watched(TableVersion version) {
+        TableOrigin was = version.origin();
+        return copy(
+                version,
+                version.number(),
+                version.state(),
+                moved(was, was.lsn(), was.micros(), was.xid(), was.terms().withTrait(TableTrait.WATCHED)));
+    }
+
+    private static TableOrigin moved(TableOrigin was, Lsn lsn, long micros, int xid, TableOrigin.Terms terms) {
         return new TableOrigin(
                 lsn,
                 micros,
-                0,
+                xid,
                 was.catalog(),
                 was.oid(),
                 was.attributes(),
@@ -101,6 +113,7 @@ final class NextVersion {
                             lastOrigin,
                             seen.lsn(),
                             seen.micros(),
+                            0,
                             new TableOrigin.Terms(
                                     terms.membership(),
                                     lastOrigin.terms().composites(),
@@ -122,7 +135,8 @@ final class NextVersion {
         Optional<TableShape> settled = seen.shape().filter(shape -> isSettled(shape, columns));
         boolean rewritten = settled.filter(this::isRewritten).isPresent()
                 || columns.stream().anyMatch(this::hasLostLabel)
-                || hasAlteredComposite();
+                || hasAlteredComposite()
+                || before.stream().anyMatch(this::hasReusedLabel);
         TableVersion version = new TableVersion(
                 number,
                 tableId,
@@ -143,7 +157,8 @@ final class NextVersion {
                 last.map(TableVersion::rewrites).orElse(0) + (rewritten ? 1 : 0),
                 replaces,
                 origin(identities, idBase, settled, terms));
-        TableOrigin.Terms ordered = terms.leavingOutOfOrder(leftOutOfOrder(version, identities))
+        TableOrigin.Terms ordered = (storesIdentity ? withEvidence(columns, rewritten) : terms)
+                .leavingOutOfOrder(leftOutOfOrder(version, identities))
                 .identifiedBy(
                         storesIdentity
                                 ? new NextIdentity(
@@ -154,6 +169,34 @@ final class NextVersion {
                                         .make()
                                 : Optional.empty());
         return copy(version, number, version.state(), origin(identities, idBase, settled, ordered));
+    }
+
+    /** Adds what tells a reader of the versions whether rows have changed without events, and when. */
+    private TableOrigin.Terms withEvidence(List<TableColumn> columns, boolean rewritten) {
+        Map<Integer, Long> digests = new HashMap<>(terms.composites());
+        columns.forEach(column -> labelDigest(column.type())
+                .ifPresent(digest -> digests.put(column.type().oid(), digest)));
+        TableOrigin.Terms digested = terms.withComposites(digests);
+        return seen.shape()
+                .filter(_ -> comparable.isPresent() && !rewritten)
+                .flatMap(shape -> Traits.ofFiles(seen, shape, lastOrigin, truncatedBy != 0))
+                .map(digested::withTrait)
+                .orElse(digested);
+    }
+
+    /** Returns a digest of the oids that the labels of a type have in the catalog. */
+    private Optional<Long> labelDigest(ColumnType type) {
+        return Optional.ofNullable(seen.catalog().labels().get(type.oid()))
+                .map(oids -> type.labels().stream()
+                        .mapToLong(label -> oids.getOrDefault(label, 0L))
+                        .reduce(1, (digest, oid) -> digest * 1_000_003 + oid));
+    }
+
+    /** A label that is renamed and added again has another oid. */
+    private boolean hasReusedLabel(TableColumn was) {
+        Long stored = lastOrigin.terms().composites().get(was.type().oid());
+        return stored != null
+                && labelDigest(was.type()).filter(now -> !now.equals(stored)).isPresent();
     }
 
     /** Without the catalog, a column that was left out stays so. */

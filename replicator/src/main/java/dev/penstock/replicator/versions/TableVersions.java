@@ -16,6 +16,7 @@ import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -67,6 +69,9 @@ public final class TableVersions {
 
     /** By oid, the version that the next events of each announced table get. */
     private final Map<Integer, TableVersion> present = new HashMap<>();
+
+    /** When the last look began that found nothing in the catalog that the versions lack. */
+    private OptionalLong unchangedNanos = OptionalLong.empty();
 
     /** @param systemId of the Postgres cluster */
     public TableVersions(VersionLog log, SourceSession session, BatchAssembler batches, String systemId) {
@@ -241,6 +246,20 @@ public final class TableVersions {
                 .orElse(News.NOTHING);
     }
 
+    /** Tells of a look that began at this time, and has found nothing that the versions lack. */
+    public void foundUnchanged(long askedNanos) {
+        unchangedNanos = OptionalLong.of(askedNanos);
+    }
+
+    /** Returns the new version, which says so if its migration is known to be recent. */
+    private TableVersion dated(Migration migration, long nowNanos) {
+        boolean isWatched = unchangedNanos.isPresent()
+                && nowNanos - unchangedNanos.getAsLong() <= TimeUnit.MICROSECONDS.toNanos(TableTrait.WATCHED_MICROS);
+        return isWatched && migration.mayChangeRows() && storesIdentities.getAsBoolean()
+                ? NextVersion.watched(migration.after())
+                : migration.after();
+    }
+
     /** Returns whether the view is too old for some table, so that another one is needed. */
     public boolean isOutdated(CatalogView view, Set<Integer> asked) {
         return Stream.concat(asked.stream(), view.tables().keySet().stream())
@@ -309,7 +328,7 @@ public final class TableVersions {
             // Each event ends the transaction, because the next leader would not continue it.
             batches.endTransaction(place.end, nowNanos);
         } else if (migration.needsVersion() && !migration.needsEvent()) {
-            add(migration.after());
+            add(dated(migration, nowNanos));
         }
         batches.closeVersionsIfMany(nowNanos);
     }
@@ -319,11 +338,12 @@ public final class TableVersions {
         if (!migration.needsVersion()) {
             return known.keep(migration);
         }
-        add(migration.after());
+        TableVersion version = dated(migration, nowNanos);
+        add(version);
         if (migration.needsEvent()) {
             batches.add(migration.event(at.schemaEventAfter(batches.lastAdded()), commitMicros, xid), nowNanos);
         }
-        return migration.after();
+        return version;
     }
 
     private void add(TableVersion version) {

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.versions;
 
 import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableTrait;
 import dev.penstock.storage.model.TableVersion;
 import java.util.EnumSet;
@@ -34,6 +35,23 @@ final class Traits {
             traits.remove(TableTrait.WHOLE_ROOT);
         }
         return traits;
+    }
+
+    /**
+     * Only a view that the stream has passed can tell whether a truncate explains a new file, so a row leaves that open.
+     *
+     * @param isTruncated whether the stream has had a truncate since the last such view
+     */
+    static Optional<TableTrait> ofFiles(Sighting seen, TableShape table, TableOrigin last, boolean isTruncated) {
+        boolean hasOtherFiles = table.files() != last.files();
+        if (seen.xid() != 0) {
+            boolean hasOtherMembership = last.terms().membership() > 0
+                    && table.membership().terms() != last.terms().membership();
+
+            return hasOtherFiles || hasOtherMembership ? Optional.of(TableTrait.CATALOG_AHEAD) : Optional.empty();
+        }
+        boolean isOpen = hasOtherFiles || last.terms().traits().contains(TableTrait.CATALOG_AHEAD);
+        return isOpen && table.storesRows() && !isTruncated ? Optional.of(TableTrait.NEW_FILE) : Optional.empty();
     }
 
     /** A view of a partition alone tells nothing new about the others. */

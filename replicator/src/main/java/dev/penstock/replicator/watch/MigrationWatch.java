@@ -47,6 +47,7 @@ public final class MigrationWatch implements SourceTask {
 
     private Set<Integer> lastAsked = Set.of();
     private boolean isUpToDate;
+    private long askedNanos;
 
     /** The look that the stream has yet to pass. */
     private @Nullable Look waiting;
@@ -116,6 +117,7 @@ public final class MigrationWatch implements SourceTask {
         // A table that has come and gone since the last look has a version, but leaves the catalog as it was.
         boolean onlyIfAltered = isUpToDate && lastAsked.containsAll(asked);
         lastAsked = asked;
+        askedNanos = nowNanos;
         isUpToDate = true;
         reading.ask(() -> probe.tables(asked, onlyIfAltered).map(view -> new Look(view, asked)));
     }
@@ -132,6 +134,9 @@ public final class MigrationWatch implements SourceTask {
         if (altered.isPresent() && isBehind) {
             versions.storePreviews(altered.get().view, nowNanos);
             isUpToDate &= !marker.isEmpty();
+        }
+        if (waiting == null && isUpToDate) {
+            versions.foundUnchanged(askedNanos);
         }
         awaitedNumber = versions.lastNumber();
     }

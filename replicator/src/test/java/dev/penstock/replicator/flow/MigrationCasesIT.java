@@ -36,21 +36,19 @@ class MigrationCasesIT extends PostgresTestBase {
                 "create table t (a int, b varchar(5), p price[], m mood, g int generated always as (a) stored, primary key (b, a))");
 
         TableVersion first = latest("t");
-        source.sql(
-                "insert into t values (1, 'b')",
-                "analyze t",
-                "vacuum full t",
-                "truncate t",
-                "insert into t values (2, 'b')");
+        source.sql("insert into t values (1, 'b')", "analyze t", "insert into t values (3, 'b')");
 
-        assertThat(source.events(3)).allMatch(event -> event.subject().version() == first.number());
+        assertThat(source.events(2)).allMatch(event -> event.subject().version() == first.number());
+        source.sql("vacuum full t");
+        awaitCatalog(() -> latest("t").has(TableTrait.NEW_FILE));
+        source.sql("truncate t", "insert into t values (2, 'b')");
         assertThat(first.key()).containsExactly("b", "a");
         assertThat(first.columns())
                 .extracting(column -> column.type().sql())
                 .containsExactly("integer", "character varying(5)", "numeric(10,2)[]", "x.mood");
         assertThat(column("t", "p").type().declared()).isEqualTo("x.price[]");
         assertThat(column("t", "m").type().labels()).containsExactly("sad", "ok");
-        expect("insert", "truncate", "insert");
+        expect("insert", "insert", "truncate", "insert");
     }
 
     @Test

@@ -61,7 +61,8 @@ public record TableOrigin(
      * What decides a table's rows beside its columns and files.
      *
      * @param membership a positive digest of its entries in the publication, or one of the constants
-     * @param composites for the oid of each type that contains a composite type, a digest of the attributes. A table of documents has
+     * @param composites for the oid of each type that contains a composite type, a digest of the attributes. From feature level 12 on, an
+     *     enum has a digest of its labels and their oids. A table of documents has
      *     its {@linkplain TableOrigin#tableAt joined tables} here.
      * @param wholes how many of its ancestors are partitioned tables in which its rows keep their identity
      * @param attachedBy the sum of the transactions that have attached older tables as its partitions
@@ -101,6 +102,16 @@ public record TableOrigin(
             return new Terms(membership, composites, wholes, attachedBy, leftOutOfOrder, traits, other);
         }
 
+        public Terms withComposites(Map<Integer, Long> others) {
+            return new Terms(membership, others, wholes, attachedBy, leftOutOfOrder, traits, identity);
+        }
+
+        public Terms withTrait(TableTrait further) {
+            Set<TableTrait> all = new TreeSet<>(traits);
+            all.add(further);
+            return withTraits(all);
+        }
+
         public Terms withTraits(Set<TableTrait> others) {
             return new Terms(membership, composites, wholes, attachedBy, leftOutOfOrder, others, identity);
         }
@@ -108,7 +119,7 @@ public record TableOrigin(
         /** Returns these terms without what holds only at the beginning of their version. */
         public Terms lasting() {
             Set<TableTrait> lasting = new TreeSet<>(traits);
-            lasting.remove(TableTrait.BEGINS_EMPTY);
+            lasting.removeAll(Set.of(TableTrait.BEGINS_EMPTY, TableTrait.NEW_FILE, TableTrait.WATCHED));
             return withTraits(lasting);
         }
     }

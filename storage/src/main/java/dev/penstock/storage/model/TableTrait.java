@@ -14,7 +14,18 @@ public enum TableTrait implements Coded {
     /** A row has announced the version, and the catalog had other ancestors by then. A later version marks where they have changed at the latest. */
     EARLY_ANCESTORS(8),
     /** It is a partition that had no rows where this version begins. Only the first version of a table can have this. */
-    BEGINS_EMPTY(9);
+    BEGINS_EMPTY(9),
+    /**
+     * A row has announced the version, and the catalog had other files or another membership by then. So its rows may be from after a
+     * migration that only a later version shows. From feature level 12 on, like the following ones.
+     */
+    CATALOG_AHEAD(10),
+    /** It has got a new file without a truncate. The catalog does not tell VACUUM FULL from a time as an unlogged table. */
+    NEW_FILE(11),
+    /** The source had found the catalog unchanged at most {@link #WATCHED_MICROS} before it noticed this version. */
+    WATCHED(12);
+
+    public static final long WATCHED_MICROS = 3_000_000;
 
     private final int code;
 

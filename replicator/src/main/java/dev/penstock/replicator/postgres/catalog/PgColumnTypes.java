@@ -49,6 +49,15 @@ final class PgColumnTypes {
             from unnest(cast(? as oid[])) used
             """;
 
+    private static final String LABELS = CatalogText.expand("""
+            select cast(used as bigint) as type, bytes{enumlabel} as label, cast(e.oid as bigint) as oid
+            from unnest(cast(? as oid[])) used join pg_enum e on enumtypid in (
+                with recursive part(oid) as (
+                    select used union
+                    select unnest(array[typbasetype, typelem]) from part join pg_type t on t.oid = part.oid)
+                select oid from part)
+            """);
+
     private final Connection connection;
 
     /** These never change. */
@@ -103,6 +112,26 @@ final class PgColumnTypes {
                                 Queries.array(oids))
                         .stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    Map<Integer, Map<String, Long>> labels(Collection<ColumnType> types) throws SQLException {
+        List<Integer> oids = types.stream()
+                .filter(type -> type.kind() == ColumnType.Kind.ENUM)
+                .map(ColumnType::oid)
+                .distinct()
+                .toList();
+        record Label(int type, String name, long oid) {}
+        return oids.isEmpty()
+                ? Map.of()
+                : Queries.list(
+                                connection,
+                                LABELS,
+                                row -> new Label(
+                                        (int) row.getLong("type"), CatalogText.text(row, "label"), row.getLong("oid")),
+                                Queries.array(oids))
+                        .stream()
+                        .collect(Collectors.groupingBy(
+                                Label::type, Collectors.toMap(Label::name, Label::oid, Math::max)));
     }
 
     private static ColumnType type(ResultSet row) throws SQLException {

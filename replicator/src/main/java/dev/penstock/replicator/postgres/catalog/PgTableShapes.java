@@ -184,7 +184,15 @@ public final class PgTableShapes {
                     .filter(one -> !one.isDropped())
                     .map(TableShape.Attribute::column);
             Map<CatalogView.TypeUse, ColumnType> used = types.of(Stream.concat(announced.stream(), columns));
-            return new CatalogView(snapshot, walEnd, micros, database, tables, used, types.composites(used.values()));
+            return new CatalogView(
+                    snapshot,
+                    walEnd,
+                    micros,
+                    database,
+                    tables,
+                    used,
+                    types.composites(used.values()),
+                    types.labels(used.values()));
         }
     }
 
