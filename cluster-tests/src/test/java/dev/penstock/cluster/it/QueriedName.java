@@ -56,7 +56,7 @@ final class QueriedName {
             new Migration("rp", Effect.NONE, "alter table @ alter note type varchar"),
             new Migration("rp", Effect.NONE, "alter table @ replica identity full"),
             new Migration("rp", Effect.NONE, "truncate @", "insert into @ values (#, ?, 0)"),
-            new Migration("r", Effect.NONE, "vacuum full @"),
+            new Migration("r", Effect.NEEDS_BACKFILL, "vacuum full @"),
             new Migration(
                     "r",
                     Effect.NONE,

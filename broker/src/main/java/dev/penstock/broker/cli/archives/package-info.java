@@ -1,4 +1,4 @@
-/** The commands that verify, query and replay an archive. */
+/** The commands that verify and query an archive, and fill a stream from it. */
 @NullMarked
 package dev.penstock.broker.cli.archives;
 

@@ -95,21 +95,21 @@ public final class DuckSql {
             ),
             -- An update that changes the key leaves the old key, and begins a row with the new one.
             steps AS (
-              SELECT place, key, false AS leaves, action <> 'update' OR key <> old_key AS begins, key <> old_key AS moves, %2$s
+              SELECT place, key, false AS leaves, action <> 'update' OR key <> old_key AS begins, action = 'insert' OR key <> old_key AS enters, %2$s
               FROM kept WHERE action <> 'delete'
               UNION ALL BY NAME
-              SELECT place, old_key AS key, true AS leaves, false AS begins, false AS moves
+              SELECT place, old_key AS key, true AS leaves, false AS begins, false AS enters
               FROM kept WHERE action = 'delete' OR key <> old_key
             ),
             -- A stay is the time of one row under one key. arg_max passes over NULL, which stands for an unchanged value.
             stays AS MATERIALIZED (
-              SELECT key, began, max(place) FILTER (leaves) AS ended, bool_or(moves) AS moved, %3$s
+              SELECT key, began, max(place) FILTER (leaves) AS ended, bool_or(enters) AS entered, %3$s
               FROM (SELECT *, max(CASE WHEN begins THEN place ELSE -1 END) OVER (PARTITION BY key ORDER BY place) AS began FROM steps)
               GROUP BY key, began
             ),
             present AS (
               SELECT * FROM stays WINDOW of_key AS (PARTITION BY key ORDER BY began)
-              QUALIFY CASE WHEN lead(moved) OVER of_key AND ended IS NULL THEN error('two rows had the key ' || key[2:]::VARCHAR || ' at once')
+              QUALIFY CASE WHEN lead(entered) OVER of_key AND ended IS NULL THEN error('two rows had the key ' || key[2:]::VARCHAR || ' at once; ask for a time before that, or after the next backfill')
                 ELSE lead(began) OVER of_key IS NULL AND ended IS NULL END
             ),
             -- A row takes its unchanged values along to its new key.

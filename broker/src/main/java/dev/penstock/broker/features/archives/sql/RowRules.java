@@ -104,11 +104,15 @@ public final class RowRules {
      * @return words that can follow "because"
      */
     public static Optional<String> harm(TableVersion before, TableVersion after) {
+
         String kinds = TableChange.between(before, after).stream()
                 .filter(change -> !isHarmless(change, new Migration(before, after)))
                 .map(change -> change.kind().word())
                 .distinct()
                 .collect(Collectors.joining(", "));
+        if (kinds.isEmpty() && after.has(TableTrait.NEW_FILE)) {
+            kinds = "a new file, as after SET UNLOGGED or VACUUM FULL";
+        }
         return kinds.isEmpty()
                 ? obstacle(before).map(was -> "for some time " + was.cause())
                 : Optional.of("its rows may have changed without events (" + kinds + ")");

@@ -59,6 +59,11 @@ public final class TableSearch {
     /** By the number of a partition's version that does not tell its root, where the root's versions stop vouching for it. */
     private final Map<Integer, Long> vouchedUntil = new HashMap<>();
 
+    private List<TableVersion> tablesFound = List.of();
+    private OptionalLong endFound = OptionalLong.empty();
+    private OptionalLong vouchedMicros = OptionalLong.empty();
+    private long causeOffset = Beginning.NONE;
+
     /** @param name the one that the table had at that time. If no table had had it by then, it means the first one that gets it. */
     public TableSearch(Archive archive, TableName name) {
         this.archive = archive;
@@ -164,15 +169,45 @@ public final class TableSearch {
 
     /** @param micros empty for the last transaction that the archive has */
     public ArchivedTable asOf(OptionalLong micros) throws IOException {
+        try {
+            return rowsAt(micros);
+        } catch (ArchiveException refusal) {
+            if (refusal.kind() != ArchiveException.Kind.NOT_WHOLE) {
+                throw refusal;
+            }
+            throw new ArchiveException(refusal.kind(), refusal.getMessage() + NearestTimes.of(archive, name, this));
+        }
+    }
+
+    /** Returns the tables that had the name at the refused time, as far as the search has got. */
+    List<TableVersion> tablesFound() {
+        return tablesFound;
+    }
+
+    /** Returns the offset at which the refused time lies, if the search has got so far. */
+    OptionalLong endFound() {
+        return endFound;
+    }
+
+    /** Returns the last time before the cause of the refusal, which can have another cause against it. */
+    OptionalLong timeBeforeCause() throws IOException {
+        return causeOffset > 0 ? OptionalLong.of(positions.earlierMicros(causeOffset)) : vouchedMicros;
+    }
+
+    ArchivedTable rowsAt(OptionalLong micros) throws IOException {
         long to = micros.isPresent() ? positions.firstCommitAt(micros.getAsLong() + 1) : positions.endOfTransactions();
         Predicate<Stored> isInEffect = stored -> stored.offset() < to
                 || (stored.offset() == to && stored.version().origin().micros() <= micros.orElse(Long.MAX_VALUE));
+        endFound = OptionalLong.of(to);
         ArchiveFile atEnd = learnEnds(to);
         hiddenUntil.clear();
         List<Beginning> beginnings = walkBack(tablesAt(isInEffect), isInEffect, to);
         for (Beginning one : beginnings) {
             if (!one.isKnown()) {
                 long offset = one.cut().offset();
+                // Before its first version, another table may have had the name.
+                Stored first = versions.get(one.table().tableId());
+                causeOffset = offset < 0 && first != null ? first.offset() : offset;
                 throw unknown(
                         one.table(),
                         one.cut().reason() + (offset < 0 ? "" : " at offset " + FileName.offset(shown(offset))),
@@ -185,7 +220,41 @@ public final class TableSearch {
         List<Part> parts = beginnings.stream()
                 .map(one -> part(names, names.history(one.table().tableId()), one.first(), to))
                 .toList();
+        if (micros.isPresent()) {
+            refuseIfInDoubt(micros.getAsLong(), from, to);
+        }
         return new ArchivedTable(files, shown(from), shown(to), parts, List.of());
+    }
+
+    /** The source notices a migration only after it, so the next one may have happened by this time already. */
+    private void refuseIfInDoubt(long micros, long from, long to) throws IOException {
+        learnSuccessors(to);
+        for (Doubt doubt : Doubt.after(name, tablesFound, new TableNames(versions.values(), _ -> true))) {
+            long vouched = doubt.vouchedUntil(archive, from, micros);
+            if (vouched < micros) {
+                vouchedMicros = vouched == Long.MIN_VALUE ? OptionalLong.empty() : OptionalLong.of(vouched);
+                throw unknown(doubt.table(), doubt.reason(), "Postgres does not tell the time of a migration");
+            }
+        }
+    }
+
+    /** Retention may have deleted the next versions of the tables from the newest file. */
+    private void learnSuccessors(long to) throws IOException {
+        TableNames ever = new TableNames(versions.values(), _ -> true);
+        long until = tablesFound.stream()
+                .flatMap(table -> ever.history(table.tableId()).stream()
+                        .filter(one -> one.version().number() > table.number())
+                        .limit(1))
+                .mapToLong(Stored::offset)
+                .reduce(to, Math::max);
+        if (until > to
+                && !IndexReader.versionsIn(archive, archive.newest()).stream()
+                        .map(stored -> stored.version().number())
+                        .collect(Collectors.toSet())
+                        .containsAll(
+                                tablesFound.stream().map(TableVersion::number).toList())) {
+            walkForward(to, until);
+        }
     }
 
     /** Returns the tables that have the rows of the name. Throws if no backfill could tell these rows. */
@@ -198,11 +267,13 @@ public final class TableSearch {
                         .flatMap(later -> then.formerName(name, later))
                         .orElse(name);
         List<TableVersion> tables = then.parts(nameThen);
+        tablesFound = tables;
         for (TableVersion table : tables) {
             Optional<Obstacle> obstacle = RowRules.obstacle(table)
                     .or(() -> table.name().equals(nameThen) ? Optional.empty() : RowRules.obstacleOfWhole(table))
                     .or(() -> foundLater(table, ever));
             if (obstacle.isPresent()) {
+                causeOffset = then.history(table.tableId()).getLast().offset();
                 throw unknown(
                         table,
                         obstacle.get().cause(),

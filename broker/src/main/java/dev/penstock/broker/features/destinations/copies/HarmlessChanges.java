@@ -5,6 +5,7 @@ import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -76,12 +77,29 @@ public final class HarmlessChanges {
         };
     }
 
+    /** Without the oids of the labels, a new one among the old ones looks like one that was renamed and added again. */
+    private static boolean onlyAddsLabels(Migration migration, TableColumn now) {
+        return migration
+                        .before()
+                        .origin()
+                        .terms()
+                        .composites()
+                        .containsKey(now.type().oid())
+                || migration
+                        .before()
+                        .column(now.id())
+                        .filter(was -> Collections.indexOfSubList(
+                                        now.type().labels(), was.type().labels())
+                                == 0)
+                        .isPresent();
+    }
+
     /** Returns whether a change leaves all rows as they are, with their names and values. */
     public static boolean keepsRows(TableChange change, Migration migration) {
         Optional<TableColumn> now = migration.after().column(change.column());
         return switch (change.kind()) {
             case NULLABILITY_CHANGED, REPLICA_IDENTITY_CHANGED, ANCESTORS_CHANGED -> true;
-            case LABELS_CHANGED -> !migration.rewritesValues();
+            case LABELS_CHANGED -> !migration.rewritesValues() && onlyAddsLabels(migration, now.orElseThrow());
             case TYPE_CHANGED ->
                 migration
                         .before()
