@@ -92,10 +92,10 @@ public enum Feature {
     LATE_RECEIPTS(12, "Late receipts in ordered groups, void leases, and the flag of a message that is done (`07`)."),
     ROW_IDENTITIES(
             12,
-            "The identity of rows in the version of a table, and an identity index as the key in place of the primary key."),
+            "In the version of a table: the identity of its rows, an identity index as its key, the evidence of when it was migrated, and the digests of its enums."),
     BLOCKED_TABLES(12, "Rows `0c` that block a whole table, and no limit of blocked keys in the check of a grant."),
     OUTAGES(12, "The outages that count for delays (`3d`), and the ends of delays in delay time."),
-    REPLAY_OUTCOMES(12, "The counts of the dead letters and discarded messages of replays (`3c`)."),
+        REPLAY_OUTCOMES(12, "The counts of the dead letters and discarded messages of replays (`3c`)."),
     CHOSEN_EVENTS(12, "The filter of a replay (command 96, rows `37` and `38`), and the discards of a group (its field 68)."),
     USED_NAMES(12, "The deleted streams (`3a`), and the jump with which a stream begins whose name was used."),
     TRIMMED_TABLES(12, "The last events in the metadata of a batch (`04`), and the tables of a stream's deleted events (`3a`).");
