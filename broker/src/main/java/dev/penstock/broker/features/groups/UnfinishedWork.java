@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.broker.features.deadletters.RowRepair;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;

@@ -2,7 +2,7 @@ package dev.penstock.broker.features.replay;
 
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.base.alerts.Words;
-import dev.penstock.broker.features.groups.RowRepair;
+import dev.penstock.broker.features.deadletters.RowRepair;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Replay;

@@ -1,4 +1,4 @@
-package dev.penstock.broker.features.groups;
+package dev.penstock.broker.features.deadletters;
 
 import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.EventFilter;
@@ -21,7 +21,7 @@ public record RowRepair(MachineView view, GroupState group) {
      *
      * @param archive the one that a replay of the range has named, or empty
      */
-    String ofRange(long from, long to, String archive) {
+    public String ofRange(long from, long to, String archive) {
         if (!ConsumerKind.of(view, group).can(Ability.REPLAY) || group.config().mode() == GroupConfig.Mode.ROWS) {
             return bySeek(from);
         }
@@ -40,7 +40,7 @@ public record RowRepair(MachineView view, GroupState group) {
     }
 
     /** A replay and a backfill stop at the end of a group. A seek to the end itself would skip what the group has not read yet. */
-    String pastEnd(long from) {
+    public String pastEnd(long from) {
         return run("groups seek " + group.name() + " --at " + (isKept(from) ? shown(from) : "earliest") + " --no-end");
     }
 
@@ -86,7 +86,7 @@ public record RowRepair(MachineView view, GroupState group) {
                                 .reaches(position));
     }
 
-    String shown(long offset) {
+    public String shown(long offset) {
         return Long.toString(stream().shown(offset));
     }
 
