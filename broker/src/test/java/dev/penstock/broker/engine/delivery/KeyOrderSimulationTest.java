@@ -79,7 +79,7 @@ class KeyOrderSimulationTest extends KeyOrderSimulation {
 
     /** Retention trims unsettled messages, and counts them: the rest comes in order, and nothing stays blocked. */
     @ParameterizedTest
-    @ValueSource(longs = {32, 33, 37})
+    @ValueSource(longs = {32, 33, 35})
     @Tag("slow")
     void shouldKeepTheOrderWhenTheLogIsTrimmed(long seed) {
         trims = true;
