@@ -34,7 +34,7 @@ onTheDemo('the console with groups', {
         await sees(tab, '3 events will be delivered again.');
         await sees(tab, 'penstock groups seek replayed --at earliest');
         await confirm(tab, 'Seek');
-        await wasTold(tab, 'replayed continues at offset 0.');
+        await wasTold(tab, 'replayed continues at offset 0. An exactly-once handler', 'warn');
         assert.deepEqual((await receive(demo, 'replayed', 3)).notes, ['one', 'three', 'two']);
         await assertAccessible(tab);
     },

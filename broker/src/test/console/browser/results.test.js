@@ -89,7 +89,7 @@ onANode('the console with results that differ from the request', {
         await sees(tab, 'A dead letter whose event comes again is deleted');
         await assertAccessible(tab);
         await confirm(tab, 'Seek');
-        await wasTold(tab, `ended continues at offset ${start}.`);
+        await wasTold(tab, `ended continues at offset ${start}. An exactly-once handler`, 'warn');
         assert.equal((await receive(node, 'ended')).length, 5);
     },
 

@@ -1,9 +1,10 @@
 package dev.penstock.broker.features.groups;
 
-import dev.penstock.broker.features.deadletters.RowRepair;
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.broker.features.deadletters.RowRepair;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Replay;
 import java.util.ArrayList;
@@ -67,14 +68,30 @@ record UnfinishedWork(GroupState group, long lowest, LongSummaryStatistics redri
         if (endsEarly) {
             causes.add("lets the group end before offset " + repair.shown(until));
         }
+        long read = Math.min(group.readPosition(), group.config().endOffset());
+        // An event that has failed is handled at last, and the later ones of its row are skipped as known.
+        boolean repeats = to < read
+                && ConsumerKind.of(view, group) == ConsumerKind.GROUP
+                && group.config().mode() != GroupConfig.Mode.ROWS;
         if (causes.isEmpty()) {
-            return replay.map(
+            Optional<String> cancels = replay.map(
                     preparing -> "the seek cancels the replay " + preparing.id() + ", which has sent nothing yet");
+            return repeats
+                    ? Optional.of(cancels.map(text -> text + ", and ").orElse("")
+                            + "an exactly-once handler skips known ids, so it can be left with old states of rows"
+                            + repair.ofRange(to, read, ""))
+                    : cancels;
+        }
+        if (repeats) {
+            from = Math.min(from, to);
+            end = Math.max(end, read);
         }
         String archive = running.map(one -> one.request().archive()).orElse("");
         String advice = endsEarly
                 ? repair.pastEnd(Math.min(from, to))
-                : running.isPresent() && causes.size() == 1 ? repair.ofReplay(running.get()) : repair.ofRange(from, end, archive);
+                : running.isPresent() && causes.size() == 1 && !repeats
+                        ? repair.ofReplay(running.get())
+                        : repair.ofRange(from, end, archive);
         return Optional.of("the seek " + String.join(", and ", causes)
                 + ", so a consumer that keeps rows can be left with old states of them"
                 + advice);
