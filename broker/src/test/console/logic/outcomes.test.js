@@ -28,6 +28,10 @@ it('should say which part of an action has had no effect', () => {
     assert.equal(said(outcomes.consumed(3, 1)), 'warn: This page has received 3 messages, but could acknowledge only 1.');
 });
 
+it('should pass on the warning of a redrive', () => {
+    assert.equal(said(outcomes.redriven('a', 2, 2, ['run the replay'])), 'warn: 2 dead letters went back to a. Run the replay.');
+});
+
 it('should not say that something runs whose response shows that it does not', () => {
     const statements = [
         outcomes.consumerControlled({name: 'a', state: 'disabled'}), outcomes.consumerControlled({name: 'a', state: 'finished'}),

@@ -283,10 +283,15 @@ export const cancelReplay = (group, id) => request('DELETE', ['groups', group, '
 
 /** @typedef {{numbers: string[], diedUntil?: undefined} | {numbers?: undefined, diedUntil: string}} Letters */
 
-/** @type {(group: string, letters: Letters, offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
-export const redrive = (group, {numbers, diedUntil}, offset) => post(['groups', group, 'redrive'],
+/** @typedef {{redriven: number, next: string | null, redriven_from?: string, redriven_until?: string, warnings?: string[]}} Redriven */
+
+/** @type {(group: string, letters: Letters, previous?: Redriven) => Api.Action<Redriven>} */
+export const redrive = (group, {numbers, diedUntil}, previous) => post(['groups', group, 'redrive'],
     words('dead-letters redrive', [group, ...numbers ?? []], {'died-until': diedUntil}),
-    {dead_letters: numbers, died_until: diedUntil, offset});
+    {
+        dead_letters: numbers, died_until: diedUntil, offset: previous?.next ?? undefined,
+        redriven_from: previous?.redriven_from, redriven_until: previous?.redriven_until,
+    });
 
 /**
  * The request deletes only the first of the numbers, or without them a limited number of dead letters.

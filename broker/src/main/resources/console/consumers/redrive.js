@@ -9,17 +9,17 @@ import {actionButton, confirmButton, preparedButton} from '../ui/action.js';
 /** @typedef {import('../api/actions.js').Letters} Letters */
 
 /**
- * One request handles a limited number.
- * @param {string} group @param {Letters} letters @param {{redriven: number, next: string | null}} first
+ * One request handles a limited number. The warnings of the last one cover all.
+ * @param {string} group @param {Letters} letters @param {import('../api/actions.js').Redriven} first
  */
 async function redriveRest(group, letters, first) {
-    let {redriven: sum, next} = first;
-    while (next !== null) {
-        const page = await send(actions.redrive(group, letters, next));
+    let page = first;
+    let sum = first.redriven;
+    while (page.next !== null) {
+        page = await send(actions.redrive(group, letters, page));
         sum += page.redriven;
-        next = page.next;
     }
-    return outcomes.redriven(group, sum, letters.numbers?.length);
+    return outcomes.redriven(group, sum, letters.numbers?.length, page.warnings);
 }
 
 /** @param {string} group @param {Letters} letters @param {{dropped: number, next: string | null}} first */
@@ -73,7 +73,7 @@ export function buttonsForOne(group, {dead_letter: number, offset: at}) {
     const about = `event ${offset(at)}`;
     return [
         actionButton({label: 'Redrive', about, small: true}, actions.redrive(group, {numbers: [number]}),
-            ({redriven}) => outcomes.redriven(group, redriven, 1)),
+            ({redriven, warnings}) => outcomes.redriven(group, redriven, 1, warnings)),
         confirmButton({label: 'Delete', about, small: true, look: 'danger'}, {
             question: `Delete the dead letter of ${about} in ${group}?`,
             consequence: 'It is deleted with its payload and error, and cannot be redriven. This cannot be undone.',

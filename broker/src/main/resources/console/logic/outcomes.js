@@ -68,8 +68,11 @@ function ofDeadLetters(done, chosen, text) {
     return gone > 0 ? note(`${text} ${counted(gone, 'other')} had been redriven or deleted meanwhile.`) : text;
 }
 
-/** @param {string} group @param {number} done @param {number} [chosen] how many were named */
-export const redriven = (group, done, chosen) => ofDeadLetters(done, chosen, `${counted(done, 'dead letter')} went back to ${group}.`);
+/** @param {string} group @param {number} done @param {number} [chosen] how many were named @param {string[]} [warnings] */
+export function redriven(group, done, chosen, warnings) {
+    const outcome = ofDeadLetters(done, chosen, `${counted(done, 'dead letter')} went back to ${group}.`);
+    return warnings ? warning(typeof outcome === 'string' ? outcome : outcome.text, warnings.map(sentence).join(' ')) : outcome;
+}
 
 /** @param {string} group @param {number} done @param {number} [chosen] how many were named */
 export const dropped = (group, done, chosen) =>

@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,6 +174,19 @@ public final class DeadLetters {
             return nextOf(json);
         }
 
+        /** Says which rows a redrive can leave in old states, and names the command that corrects them. */
+        public List<String> warnings() {
+            return json.path("warnings").valueStream().map(JsonNode::asText).toList();
+        }
+
+        /** Returns the members that let the warnings of the next request cover this one too. */
+        Map<String, String> carried() {
+            return Stream.of("redriven_from", "redriven_until")
+                    .filter(json::hasNonNull)
+                    .collect(Collectors.toMap(
+                            name -> name, name -> json.path(name).asText()));
+        }
+
         @Override
         public String toString() {
             return Json.text(json);
@@ -274,10 +289,20 @@ public final class DeadLetters {
      * repeat it: it then redrives further dead letters.
      */
     public Changed redrive(Selection selection) {
+        return redrive(selection, Map.of());
+    }
+
+    /** Continues a redrive where the previous call has ended. The warnings of the result cover the earlier calls too. */
+    public Changed redrive(Selection selection, Changed previous) {
+        return redrive(selection.from(previous.next().orElseThrow()), previous.carried());
+    }
+
+    private Changed redrive(Selection selection, Map<String, String> carried) {
         Map<String, Object> json = selection.toJson();
         if (diedUntil != null) {
             json.put("died_until", diedUntil.toString());
         }
+        json.putAll(carried);
         return requests.call("POST", groupPath + "/redrive", Json.write(json), false, Changed.class);
     }
 

@@ -136,7 +136,7 @@ public final class Sinks {
 
     /** Redrives all dead letters since a time, and returns their number. */
     public long recover(String sink, Instant since) {
-        return Webhooks.recover(requests, path(sink, "/recover"), since);
+        return Webhooks.recover(requests, path(sink, "/recover"), since, _ -> {});
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Webhooks of a cluster: groups whose messages it sends to HTTP endpoints. Thread-safe. */
@@ -276,23 +277,34 @@ public final class Webhooks {
 
     /** Redrives all dead letters since a time, and returns their number. */
     public long recover(String webhook, Instant since) {
-        return recover(requests, path(webhook, "/recover"), since);
+        return recover(webhook, since, _ -> {});
     }
 
-    static long recover(Requests requests, String path, Instant since) {
+    /** Does what {@link #recover} does, and passes on the warnings about rows that it can leave in old states, also if it fails halfway. */
+    public long recover(String webhook, Instant since, Consumer<String> warnings) {
+        return recover(requests, path(webhook, "/recover"), since, warnings);
+    }
+
+    static long recover(Requests requests, String path, Instant since, Consumer<String> warnings) {
         long redriven = 0;
+        List<String> latest = List.of();
         Map<String, Object> body = new LinkedHashMap<>(Map.of("since", since.toString()));
-        while (true) {
-            Recovered recovered = requests.call("POST", path, Json.write(body), false, Recovered.class);
-            redriven += recovered.redriven();
-            if (recovered.next() == null) {
-                return redriven;
+        try {
+            while (true) {
+                DeadLetters.Changed page =
+                        requests.call("POST", path, Json.write(body), false, DeadLetters.Changed.class);
+                redriven += page.count();
+                latest = page.warnings();
+                if (page.next().isEmpty()) {
+                    return redriven;
+                }
+                body.put("offset", page.next().orElseThrow());
+                body.putAll(page.carried());
             }
-            body.put("offset", recovered.next());
+        } finally {
+            latest.forEach(warnings);
         }
     }
-
-    private record Recovered(long redriven, @Nullable String next) {}
 
     private static String path(String webhook, String action) {
         return PATH + "/" + Requests.encoded(webhook) + action;

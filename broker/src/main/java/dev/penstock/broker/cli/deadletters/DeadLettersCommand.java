@@ -1,5 +1,7 @@
 package dev.penstock.broker.cli.deadletters;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -223,17 +225,22 @@ public final class DeadLettersCommand extends ParentCommand {
             DeadLetters.Selection selection =
                     new DeadLetters.Selection(events.tables(), events.actions(), where, numbers, null, null, rate);
             long total = 0;
-            DeadLetters.Changed changed;
-            do {
-                long began = System.nanoTime();
-                changed = deadLetters.redrive(selection.atMost((int) Math.min(MAX_CHANGED, max - total)));
-                total += changed.count();
-                selection = selection.from(changed.next().orElse(null));
-                if (rate != null && changed.next().isPresent()) {
-                    awaitSecondSince(began);
-                }
-            } while (changed.next().isPresent() && total < max);
-            report(session, "redriven", total, changed);
+            DeadLetters.@Nullable Changed changed = null;
+            try {
+                do {
+                    long began = System.nanoTime();
+                    DeadLetters.Selection page = selection.atMost((int) Math.min(MAX_CHANGED, max - total));
+                    changed = changed == null ? deadLetters.redrive(page) : deadLetters.redrive(page, changed);
+                    total += changed.count();
+                    if (rate != null && changed.next().isPresent()) {
+                        awaitSecondSince(began);
+                    }
+                } while (changed.next().isPresent() && total < max);
+                report(session, "redriven", total, changed, changed.warnings());
+            } finally {
+                // The last response covers all, also if a later request has failed.
+                session.warn(changed == null ? List.of() : changed.warnings());
+            }
         }
 
         private static void awaitSecondSince(long beganNanos) {
@@ -310,18 +317,18 @@ public final class DeadLettersCommand extends ParentCommand {
                     session.err().println("deleted " + Quantities.count(total, "dead letter") + " of group " + group);
                 }
             }
-            report(session, "dropped", total, changed);
+            report(session, "dropped", total, changed, List.of());
         }
     }
 
-    private static void report(Session session, String what, long total, DeadLetters.@Nullable Changed last) {
-        String next = last == null ? null : last.next().orElse(null);
-        if (session.isJson()) {
-            session.out()
-                    .println("{\"" + what + "\":" + total + ",\"next\":" + (next == null ? "null" : "\"" + next + "\"")
-                            + "}");
-        } else {
-            session.out().println(what + " " + total);
-        }
+    /** Prints the result of all requests of a command. */
+    public static void report(
+            Session session, String what, long total, DeadLetters.@Nullable Changed last, List<String> warnings) {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put(what, total)
+                .put("next", last == null ? null : last.next().orElse(null));
+        warnings.forEach(warning -> json.withArrayProperty("warnings").add(warning));
+        session.out().println(session.isJson() ? json.toString() : what + " " + total);
     }
 }

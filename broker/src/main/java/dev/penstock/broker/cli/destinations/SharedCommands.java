@@ -6,6 +6,7 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.cli.deadletters.DeadLettersCommand;
 import dev.penstock.broker.cli.groups.ReplayProgress;
 import dev.penstock.broker.cli.groups.RetryOptions;
 import dev.penstock.client.SinkInfo;
@@ -13,6 +14,7 @@ import dev.penstock.client.Sinks;
 import dev.penstock.client.WebhookInfo;
 import dev.penstock.client.Webhooks;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -180,12 +182,14 @@ final class SharedCommands {
         @Override
         public void run() {
             Instant time = StartPositionOption.time(since, TIMES, session.err());
-            long redriven = isWebhooks() ? webhooks().recover(name, time) : sinks().recover(name, time);
-            session.out()
-                    .println(
-                            session.isJson()
-                                    ? "{\"redriven\":" + redriven + ",\"next\":null}"
-                                    : "redriven " + redriven);
+            List<String> warnings = new ArrayList<>();
+            try {
+                long redriven =
+                        isWebhooks() ? webhooks().recover(name, time, warnings::add) : sinks().recover(name, time);
+                DeadLettersCommand.report(session, "redriven", redriven, null, warnings);
+            } finally {
+                session.warn(warnings);
+            }
         }
     }
 

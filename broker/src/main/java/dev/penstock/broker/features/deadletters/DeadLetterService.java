@@ -18,6 +18,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -56,6 +58,8 @@ public final class DeadLetterService {
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int ROWS_AT_ONCE = 200;
+
+    private static final Set<Action> WITHOUT_ROWS = Set.of(Action.MESSAGE, Action.GAP, Action.SCHEMA);
 
     /**
      * @param from the first number wanted
@@ -113,7 +117,13 @@ public final class DeadLetterService {
      * @param looked how many were read
      * @param next where to continue; empty if all were read
      */
-    public record Changed(long logIndex, int changed, int looked, OptionalLong next) {}
+    public record Changed(
+            long logIndex, int changed, int looked, OptionalLong next, LateChanges late, List<String> warnings) {
+
+        public Changed(long logIndex, int changed, int looked, OptionalLong next, LateChanges late) {
+            this(logIndex, changed, looked, next, late, List.of());
+        }
+    }
 
     private final GroupCommandExecutor commands;
     private final LeaderView leader;
@@ -260,7 +270,23 @@ public final class DeadLetterService {
      * nothing. If it has changed something before, it ends early instead, so that the next call is refused.
      */
     public CompletableFuture<Changed> redrive(Selection selection) {
-        return change(selection, Change.REDRIVE);
+        return redrive(selection, LateChanges.NONE);
+    }
+
+    /** @param earlier what the earlier calls of the same redrive have sent, which the warning covers too */
+    public CompletableFuture<Changed> redrive(Selection selection, LateChanges earlier) {
+        return change(selection, Change.REDRIVE).thenApply(done -> warned(selection.group(), done, earlier));
+    }
+
+    /** Adds the warning for this call of a redrive and the earlier ones. */
+    public Changed warned(String name, Changed done, LateChanges earlier) {
+        LateChanges late = done.late().and(earlier);
+        // The redrive is done, so a node that has ceased to lead still responds.
+        try (MachineView view = state.openView()) {
+            List<String> warnings =
+                    view.group(name).map(group -> late.warnings(view, group)).orElse(List.of());
+            return new Changed(done.logIndex(), done.changed(), done.looked(), done.next(), late, warnings);
+        }
     }
 
     public CompletableFuture<Changed> drop(Selection selection) {
@@ -286,7 +312,7 @@ public final class DeadLetterService {
             return CompletableFuture.failedFuture(
                     new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
         }
-        Changed nothing = new Changed(0, 0, 0, OptionalLong.of(selection.from()));
+        Changed nothing = new Changed(0, 0, 0, OptionalLong.of(selection.from()), LateChanges.NONE);
         return goOn(selection, filter, change, nothing, nanoTime.getAsLong() + MAX_NANOS);
     }
 
@@ -295,13 +321,18 @@ public final class DeadLetterService {
             Selection selection, GroupFilter filter, Change change, Changed done, long untilNanos) {
         return readers.read(() -> pick(selection, filter, change, done)).thenCompose(picked -> {
             if (picked.deadLetters.length == 0) {
-                return CompletableFuture.completedFuture(
-                        new Changed(picked.logIndex, done.changed(), done.looked() + picked.looked, picked.next));
+                return CompletableFuture.completedFuture(new Changed(
+                        picked.logIndex, done.changed(), done.looked() + picked.looked, picked.next, done.late()));
             }
             return commands.execute(change.of(picked.groupId, picked.deadLetters), (index, reply) -> {
                         int count = CommandExecutor.expect(Reply.DeadLettersChanged.class, reply)
                                 .count();
-                        return new Changed(index, done.changed() + count, done.looked() + picked.looked, picked.next);
+                        return new Changed(
+                                index,
+                                done.changed() + count,
+                                done.looked() + picked.looked,
+                                picked.next,
+                                done.late().and(picked.late));
                     })
                     .thenCompose(now -> now.next().isEmpty() || now.changed() >= selection.max() || isOver(untilNanos)
                             ? CompletableFuture.completedFuture(now)
@@ -310,7 +341,8 @@ public final class DeadLetterService {
     }
 
     /** @param next where to continue; empty if all were read */
-    private record Picked(long logIndex, int groupId, long[] deadLetters, int looked, OptionalLong next) {}
+    private record Picked(
+            long logIndex, int groupId, long[] deadLetters, int looked, OptionalLong next, LateChanges late) {}
 
     private Picked pick(Selection selection, GroupFilter filter, Change change, Changed done) {
         long until = nanoTime.getAsLong() + MAX_NANOS;
@@ -325,11 +357,11 @@ public final class DeadLetterService {
                 if (done.changed() == 0) {
                     throw picking.refusal.get();
                 }
-                return new Picked(view.appliedIndex(), group.id(), new long[0], 0, done.next());
+                return new Picked(view.appliedIndex(), group.id(), new long[0], 0, done.next(), LateChanges.NONE);
             }
             long[] deadLetters =
                     picking.deadLetters.stream().mapToLong(Long::longValue).toArray();
-            return new Picked(view.appliedIndex(), group.id(), deadLetters, picking.looked, next);
+            return new Picked(view.appliedIndex(), group.id(), deadLetters, picking.looked, next, picking.late);
         }
     }
 
@@ -344,6 +376,7 @@ public final class DeadLetterService {
         private final long untilNanos;
         private final List<Long> deadLetters = new ArrayList<>();
         private int looked;
+        private LateChanges late = LateChanges.NONE;
         private Optional<Refused> refusal = Optional.empty();
 
         Picking(
@@ -406,11 +439,16 @@ public final class DeadLetterService {
             if (Instant.ofEpochMilli(deadLetter.deadLetteredWallMillis()).isAfter(diedUntil)) {
                 return;
             }
+            GroupEvent event = event(view, deadLetter);
             // ReplayedLetterTask deletes a settled one in a moment.
-            if (matches(event(view, deadLetter)) && !Replays.haveSettled(view, group, deadLetter)) {
+            if (matches(event) && !Replays.haveSettled(view, group, deadLetter)) {
                 deadLetters.add(deadLetter.number());
                 if (change == Change.REDRIVE) {
                     refusal = new LateTruncates(view, group).refusal(deadLetter, group);
+                    if (!WITHOUT_ROWS.contains(event.batch().columns().action(event.index()))) {
+                        long shown = view.numbering(group.streamId()).shown(deadLetter.offset());
+                        late = late.and(new LateChanges(shown, shown + 1));
+                    }
                 }
             }
         }

@@ -22,6 +22,8 @@ import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
 import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -32,7 +34,7 @@ import java.util.stream.LongStream;
  *
  * @param waiting the events that are unread, blocked, delayed or ready, which it removes
  * @param inFlight those that consumers have. They stay, so that their rows stay with one handler, and are removed if they come back.
- * @param changesRows whether any of them is a change of a table
+ * @param warnings about the rows that it leaves in old states
  * @param until the offset after the range, as clients see it
  */
 public record DiscardPlan(
@@ -41,7 +43,7 @@ public record DiscardPlan(
         long lowWatermark,
         long waiting,
         long inFlight,
-        boolean changesRows,
+        List<String> warnings,
         long until) {
 
     /** Reads the log from the group's oldest open event to the end of the range. Throws {@link Refused}. */
@@ -76,7 +78,7 @@ public record DiscardPlan(
                 lowWatermark,
                 count.waiting,
                 count.inFlight,
-                count.changesRows,
+                count.warnings(),
                 stream.shown(to));
     }
 
@@ -89,7 +91,7 @@ public record DiscardPlan(
         private final Map<Long, Long> blockedFrom = new HashMap<>();
         long waiting;
         long inFlight;
-        boolean changesRows;
+        private final LongSummaryStatistics changes = new LongSummaryStatistics();
 
         Count(MachineView view, GroupState group, EventChoice choice) {
             this.view = view;
@@ -136,7 +138,16 @@ public record DiscardPlan(
             } else {
                 waiting++;
             }
-            changesRows |= batch.columns().action(i) != Action.MESSAGE;
+            if (batch.columns().action(i) != Action.MESSAGE) {
+                changes.accept(offset);
+            }
+        }
+
+        List<String> warnings() {
+            return changes.getCount() == 0
+                    ? List.of()
+                    : List.of("without these changes, a consumer that keeps rows is left with old states of them"
+                            + new RowRepair(view, group).ofRange(changes.getMin(), changes.getMax() + 1, ""));
         }
 
         private boolean isBlocked(KeyOrder order, long offset) {

@@ -1,13 +1,13 @@
 package dev.penstock.broker.features.deadletters;
 
-import dev.penstock.storage.model.Replay;
-import dev.penstock.storage.model.EventFilter;
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.storage.archive.ArchiveProgress;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Replay;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
@@ -23,7 +23,8 @@ public record RowRepair(MachineView view, GroupState group) {
      */
     public String ofRange(long from, long to, String archive) {
         if (!ConsumerKind.of(view, group).can(Ability.REPLAY) || group.config().mode() == GroupConfig.Mode.ROWS) {
-            return bySeek(from);
+            // A seek to a later event would skip what the group has not finished.
+            return bySeek(Math.min(from, view.lowWatermark(group)));
         }
         return isKept(from) || !archive.isEmpty() || isArchived(from)
                 ? run("replay " + group.name() + " --at " + shown(from) + " --until " + shown(to)
@@ -33,10 +34,15 @@ public record RowRepair(MachineView view, GroupState group) {
 
     /** The condition of a replay may quote values that the reader must not see, and a command without it would repeat all other events too. */
     public String ofReplay(Replay replay) {
-        return replay.request().filter().equals(EventFilter.ALL) || !isKept(replay.range().from())
-                ? ofRange(replay.range().from(), replay.range().to(), replay.request().archive())
+        return replay.request().filter().equals(EventFilter.ALL)
+                        || !isKept(replay.range().from())
+                ? ofRange(
+                        replay.range().from(),
+                        replay.range().to(),
+                        replay.request().archive())
                 : "; to bring them to the present, repeat the replay with the same filter, and with --at "
-                        + shown(replay.range().from()) + " --until " + shown(replay.range().to()) + " --changed-rows to_present";
+                        + shown(replay.range().from()) + " --until "
+                        + shown(replay.range().to()) + " --changed-rows to_present";
     }
 
     /** A replay and a backfill stop at the end of a group. A seek to the end itself would skip what the group has not read yet. */

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations;
 
 import dev.penstock.broker.features.deadletters.DeadLetterService;
+import dev.penstock.broker.features.deadletters.LateChanges;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventFilter;
 import java.util.List;
@@ -29,7 +30,7 @@ public record Recovery(DeadLetterService deadLetters, String group, List<Long> n
         int looked = page.deadLetters().size();
         if (numbers.isEmpty()) {
             return CompletableFuture.completedFuture(
-                    new DeadLetterService.Changed(page.logIndex(), 0, looked, page.next()));
+                    new DeadLetterService.Changed(page.logIndex(), 0, looked, page.next(), LateChanges.NONE));
         }
         return deadLetters
                 .redrive(new DeadLetterService.Selection(
@@ -39,6 +40,7 @@ public record Recovery(DeadLetterService deadLetters, String group, List<Long> n
                         changed.logIndex(),
                         changed.changed(),
                         looked,
-                        changed.next().isPresent() ? changed.next() : page.next()));
+                        changed.next().isPresent() ? changed.next() : page.next(),
+                        changed.late()));
     }
 }

@@ -1,9 +1,9 @@
 package dev.penstock.broker.features.replay;
 
-import dev.penstock.storage.model.EventFilter;
 import dev.penstock.base.alerts.Words;
 import dev.penstock.broker.features.deadletters.RowRepair;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Replay;
 import java.util.List;
@@ -43,7 +43,8 @@ final class ReplayWarnings {
         return later.id() > replay.id()
                 && later.state() == Replay.State.DONE
                 && later.reachesPresent()
- && (later.request().filter().equals(EventFilter.ALL) || later.request().filter().equals(replay.request().filter()))
+                && (later.request().filter().equals(EventFilter.ALL)
+                        || later.request().filter().equals(replay.request().filter()))
                 && later.range().from() <= replay.range().from()
                 && later.range().to() >= replay.range().to()
                 && causeOf(view, later).isEmpty();

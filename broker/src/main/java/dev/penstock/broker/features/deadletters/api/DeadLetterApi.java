@@ -17,6 +17,7 @@ import dev.penstock.broker.features.deadletters.DeadLetterService.Page;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Query;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Selection;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Total;
+import dev.penstock.broker.features.deadletters.LateChanges;
 import dev.penstock.broker.features.streams.api.Event;
 import dev.penstock.broker.features.streams.api.EventPreview;
 import dev.penstock.broker.features.streams.api.FilterMembers;
@@ -112,7 +113,11 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             @Doc("Dead letters a second. This request redrives those of one second.") @Range(min = 1, max = MAX_CHANGED)
             Optional<Integer> rate,
 
-            @Doc(DIED_UNTIL) Optional<Instant> diedUntil) {}
+            @Doc(DIED_UNTIL) Optional<Instant> diedUntil,
+
+            @Doc(Redriven.EARLIER) @As(Codecs.Offset.class) Optional<Long> redrivenFrom,
+
+            @Doc(Redriven.EARLIER) @As(Codecs.Offset.class) Optional<Long> redrivenUntil) {}
 
     record DeadLetterPage(
             @Safe List<DeadLetter> deadLetters,
@@ -293,7 +298,9 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
                 Math.min(request.max(), request.rate().orElse(MAX_CHANGED)),
                 request.diedUntil().orElse(Instant.MAX));
         boolean paced = request.rate().isPresent();
-        return deadLetters.redrive(selection).thenApply(changed -> Redriven.reply(changed, paced));
+        return deadLetters
+                .redrive(selection, LateChanges.of(request.redrivenFrom(), request.redrivenUntil()))
+                .thenApply(changed -> Redriven.reply(changed, paced));
     }
 
     private CompletableFuture<Reply<Dropped>> drop(OnePath one) {

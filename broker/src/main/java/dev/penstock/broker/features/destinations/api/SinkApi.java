@@ -13,6 +13,7 @@ import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.sinks.Attempt;
+import dev.penstock.broker.features.deadletters.LateChanges;
 import dev.penstock.broker.features.deadletters.api.Redriven;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.Recovery;
@@ -113,7 +114,11 @@ public record SinkApi(
             Instant since,
 
             @Doc("The number to begin with.") @Default("0") @As(Codecs.Offset.class)
-            long offset) {}
+            long offset,
+
+            @Doc(Redriven.EARLIER) @As(Codecs.Offset.class) Optional<Long> redrivenFrom,
+
+            @Doc(Redriven.EARLIER) @As(Codecs.Offset.class) Optional<Long> redrivenUntil) {}
 
     record OnlySecret(String name, String secret) {}
 
@@ -311,6 +316,8 @@ public record SinkApi(
         return readers.read(
                         () -> Recovery.since(groups.deadLetters(), name, request.since.toEpochMilli(), request.offset))
                 .thenCompose(Recovery::redrive)
+                .thenApply(changed -> groups.deadLetters()
+                        .warned(name, changed, LateChanges.of(request.redrivenFrom, request.redrivenUntil)))
                 .thenApply(changed -> Redriven.reply(changed, false));
     }
 

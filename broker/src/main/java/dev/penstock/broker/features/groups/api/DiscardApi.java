@@ -135,9 +135,6 @@ record DiscardApi(GroupService groups, ReaderPool readers) {
                 Math.clamp(plan.waiting(), 0, Integer.MAX_VALUE),
                 Optional.of(plan.inFlight()),
                 Optional.of(plan.until()),
-                plan.changesRows()
-                        ? List.of(
-                                "without these changes, a consumer that keeps rows is left with old states of them; a replay brings the changes again")
-                        : List.of()));
+                plan.warnings()));
     }
 }

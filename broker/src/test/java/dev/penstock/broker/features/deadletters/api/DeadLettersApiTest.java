@@ -2,14 +2,19 @@ package dev.penstock.broker.features.deadletters.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.engine.tasks.LeaderSteps;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -113,7 +118,8 @@ class DeadLettersApiTest extends OnTestNode {
 
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.text())
-                .isEqualTo("{\"redriven\":1,\"looked_at\":2,\"next\":\"0000000000000002\",\"again_in\":\"1s\"}");
+                .startsWith("{\"redriven\":1,\"looked_at\":2,\"next\":\"0000000000000002\",\"again_in\":\"1s\",")
+                .contains("`penstock replay orders --at 1 --until 2 --changed-rows to_present`");
         assertThat(node.groups.receive("orders", 9).deliveries().get(0).event().offset())
                 .isEqualTo(1);
     }
@@ -144,11 +150,36 @@ class DeadLettersApiTest extends OnTestNode {
         String some = "{\"dead_letters\":[\"0000000000000002\",\"9\"]}";
 
         assertThat(call("POST", "/v1/groups/orders/redrive", some).text())
-                .isEqualTo("{\"redriven\":1,\"looked_at\":1,\"next\":null}");
+                .startsWith("{\"redriven\":1,\"looked_at\":1,\"next\":null");
         assertThat(call("POST", "/v1/groups/orders/redrive", "").text())
-                .isEqualTo("{\"redriven\":2,\"looked_at\":2,\"next\":null}");
+                .startsWith("{\"redriven\":2,\"looked_at\":2,\"next\":null,\"warnings\":");
         assertThat(call("POST", "/v1/groups/orders/redrive", "").text())
                 .isEqualTo("{\"redriven\":0,\"looked_at\":0,\"next\":null}");
+    }
+
+    @Test
+    void shouldWarnOnceForAllPagesOfARedrive(@TempDir Path home) {
+        CliRun run = CliRun.of(
+                new CliEnvironment(
+                        Map.of("PENSTOCK_URL", node.uri().toString(), "PENSTOCK_TOKEN", "ADMIN." + TestNode.SECRET),
+                        home),
+                "dead-letters",
+                "redrive",
+                "orders",
+                "--rate",
+                "2");
+
+        assertThat(run.out()).isEqualTo("redriven 3\n");
+        assertThat(run.err())
+                .containsOnlyOnce("warning")
+                .contains("`penstock replay orders --at 0 --until 3 --changed-rows to_present`");
+    }
+
+    @Test
+    void shouldNotWarnOfARedriveOfTheLastEvent() throws IOException {
+        assertThat(call("POST", "/v1/groups/orders/redrive", "{\"dead_letters\":[\"2\"]}")
+                        .text())
+                .isEqualTo("{\"redriven\":1,\"looked_at\":1,\"next\":null}");
     }
 
     @Test
