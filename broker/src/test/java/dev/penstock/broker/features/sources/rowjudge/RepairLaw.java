@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.client.Event;
 import dev.penstock.client.ExactlyOnce;
 import dev.penstock.client.Message;
 import dev.penstock.client.MessageHandler;
+import dev.penstock.client.Replays;
 import dev.penstock.testkit.Seed;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,12 +23,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A consumer whose handler has rejected events for a while ends equal to the query after a repair. The handler keeps the rows of one table and
  * sends a mail for each event, in one of the two ways that the manual advises.
  */
 final class RepairLaw {
+    private static final Pattern COMMAND = Pattern.compile("`penstock ([^`]*)`");
+
     final String group;
 
     /** The ids of the events for which it has sent a mail, once for each mail. */
@@ -94,13 +103,55 @@ final class RepairLaw {
                 .equals("done"));
     }
 
+    /** Handles one message, and leaves the others. */
+    void handleOne() {
+        int end = settled + 1;
+        handleUntil(1, () -> settled >= end);
+    }
+
+    /** Handles all that the group and its replay have. */
+    void drain() {
+        handleUntil(() -> !isReplaying() && isIdle());
+    }
+
+    private boolean isIdle() throws IOException {
+        JsonNode counts = api.get("groups/" + group);
+        return Stream.of("backlog", "ready", "delayed", "in_flight")
+                .allMatch(name -> counts.required(name).asLong() == 0);
+    }
+
+    private boolean isReplaying() {
+        return api.cluster().client().replays(group).list().stream().anyMatch(Replays.Replay::active);
+    }
+
+    /** Runs the first command that a response names, if there is one, as a person who pastes it. */
+    void follow(JsonNode advice, Path home) {
+        Matcher command = COMMAND.matcher(advice.toString());
+        if (command.find()) {
+            Map<String, String> variables = Map.of(
+                    "PENSTOCK_URL",
+                    api.cluster().uri(0, "").toString(),
+                    "PENSTOCK_TOKEN",
+                    api.cluster().token());
+            // The handler runs on this thread, so the command must not wait for it.
+            CliRun run =
+                    CliRun.of(new CliEnvironment(variables, home), (command.group(1) + " --no-wait").split(" ", -1));
+            assertThat(run.exitCode()).as("%s: %s", command.group(), run).isZero();
+        }
+        drain();
+    }
+
     private void handleUntil(Callable<Boolean> isDone) {
+        handleUntil(100, isDone);
+    }
+
+    private void handleUntil(int max, Callable<Boolean> isDone) {
         Api.awaiting("the messages of " + group)
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> {
                     JsonNode received = api.post(
                             "groups/" + group + "/receive",
-                            Map.of("max", 100, "visibility_timeout", "10m", "wait", "0s"));
+                            Map.of("max", max, "visibility_timeout", "10m", "wait", "0s"));
                     for (JsonNode message : received.path("messages")) {
                         settle(message);
                     }

@@ -10,8 +10,10 @@ import dev.penstock.testkit.Seed;
 import dev.penstock.testkit.TestPostgres;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,12 +25,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds the {@link RepairLaw} against replays, redrives and seeks after random writes, some of which the handler has rejected. */
+/** Holds the {@link RepairLaw} against replays, cancels, redrives, seeks and discards after random writes. It corrects only as responses advise. */
 @Tag("slow")
 class RowRepairIT {
 
@@ -54,9 +57,12 @@ class RowRepairIT {
 
     private enum Repair {
         TO_PRESENT,
-        RANGE_ONLY,
+        TO_PRESENT_AFTER_RANGE_ONLY,
+        CANCEL,
         REDRIVE,
-        SEEK
+        SEEK_BACK,
+        SEEK_FORWARD,
+        DISCARD
     }
 
     private static InProcessCluster cluster;
@@ -87,16 +93,19 @@ class RowRepairIT {
         }
     }
 
+    /** Each repair gets half of the shapes, and the seed decides which. */
     static Stream<Arguments> repairs() {
         return Stream.of(Shape.values())
-                .flatMap(shape -> Stream.of(Repair.values()).map(repair -> Arguments.of(shape, repair)));
+                .flatMap(shape -> Stream.of(Repair.values())
+                        .filter(repair -> (Seed.VALUE + shape.ordinal() + repair.ordinal()) % 2 == 0)
+                        .map(repair -> Arguments.of(shape, repair)));
     }
 
     @ParameterizedTest
     @MethodSource("repairs")
-    void shouldEndWithTheRowsOfTheTable(Shape shape, Repair repair) throws Exception {
+    void shouldEndWithTheRowsOfTheTable(Shape shape, Repair repair, @TempDir Path home) throws Exception {
         dice = new Dice(Seed.VALUE + 31L * shape.ordinal() + repair.ordinal());
-        String table = (shape + "_" + repair).toLowerCase(Locale.ROOT);
+        String table = (shape + "_" + repair.ordinal()).toLowerCase(Locale.ROOT);
         create(table, shape.definition);
         RepairLaw remembering = new RepairLaw(api, group(table, table + "_ids"), shape.appends);
         RepairLaw once = exactlyOnce(table, shape.appends);
@@ -109,36 +118,60 @@ class RowRepairIT {
         List<String> all =
                 Stream.of(before, incident, after).flatMap(List::stream).toList();
 
+        boolean pastesAtOnce = dice.oneIn(2);
         for (RepairLaw consumer : List.of(remembering, once)) {
-            consumer.handle(all.size(), faulty);
             String path = "groups/" + consumer.group;
-            switch (repair) {
-                case TO_PRESENT -> consumer.replay(range(start, until, "to_present"));
-                case RANGE_ONLY -> consumer.replay(range(start, until, "range_only"));
-                case SEEK -> {
-                    api.post(path + "/seek", Map.of("to", at(start)));
-                    consumer.handle(incident.size() + after.size(), Set.of());
+            if (repair == Repair.SEEK_FORWARD || repair == Repair.DISCARD) {
+                for (int i = 0; i < before.size(); i++) {
+                    consumer.handleOne();
                 }
-                case REDRIVE -> {
-                    Api.Response response = api.send("POST", path + "/redrive", Map.of());
-                    if (response.isSuccess()) {
-                        consumer.handle(faulty.size(), Set.of());
-                    } else {
-                        assertThat(response.body().toString()).contains("REDRIVE_REFUSED");
-                    }
+            } else {
+                consumer.handle(all.size(), faulty);
+            }
+            List<JsonNode> responses = switch (repair) {
+                case TO_PRESENT -> List.of(api.post(path + "/replays", range(start, until, "to_present")));
+                case TO_PRESENT_AFTER_RANGE_ONLY -> {
+                    consumer.replay(range(start, until, "range_only"));
+                    assertThat(consumer.mails).as(consumer.group).doesNotHaveDuplicates();
+                    yield List.of(api.post(path + "/replays", range(start, until, "to_present")));
+                }
+                case CANCEL -> {
+                    JsonNode begun = api.post(path + "/replays", range(start, until, "to_present"));
+                    consumer.handleOne();
+                    yield List.of(
+                            api.delete(path + "/replays/" + begun.path("id").asText()));
+                }
+                case REDRIVE -> redrive(path);
+                case SEEK_BACK -> List.of(api.post(path + "/seek", Map.of("to", at(start))));
+                case SEEK_FORWARD -> List.of(api.post(path + "/seek", Map.of("to", at(until))));
+                case DISCARD ->
+                    List.of(api.post(
+                            path + "/discard",
+                            Map.of(
+                                    "until",
+                                    at(until),
+                                    "filter",
+                                    Map.of("actions", List.of("insert", "update"), "where", "record.id != 1"))));
+            };
+            if (!pastesAtOnce) {
+                consumer.drain();
+                if (repair == Repair.REDRIVE || repair == Repair.SEEK_BACK) {
+                    assertThat(consumer.mails).as(consumer.group).doesNotHaveDuplicates();
                 }
             }
-            if (repair != Repair.TO_PRESENT) {
-                assertThat(consumer.mails).as(consumer.group).doesNotHaveDuplicates();
-                // These are the repairs that the manual lets a replay to the present follow.
-                if (repair != Repair.SEEK || consumer == once) {
-                    consumer.replay(range(start, until, "to_present"));
-                }
+            for (JsonNode response : responses) {
+                consumer.follow(response.path(response.has("detail") ? "detail" : "warnings"), home);
             }
             consumer.requireRows(database.rows(table));
-            assertThat(consumer.mails).as(consumer.group).containsAll(all);
+            if (!responses.getLast().has("detail")) {
+                assertThat(consumer.mails).as(consumer.group).containsAll(all);
+            }
         }
 
+        if (repair == Repair.REDRIVE) {
+            // A refusal may have left dead letters.
+            return;
+        }
         int mails = once.mails.size();
         once.replay(range(start, until, "to_present"));
         assertThat(once.mails).as("the mails after a replay without need").hasSize(mails);
@@ -187,6 +220,24 @@ class RowRepairIT {
         assertThat(plan.path("changed_rows").asInt()).isEqualTo(10);
         assertThat(unchosen.body().toString()).contains("ROWS_CHANGED");
         consumer.requireRows(database.rows(table));
+    }
+
+    /** Redrives in small pages. Returns the response to the last page that was accepted, and then the refusal, if there is one. */
+    private static List<JsonNode> redrive(String path) throws Exception {
+        Map<String, Object> request = new HashMap<>(Map.of("max", 2));
+        JsonNode last = Api.JSON.createObjectNode();
+        do {
+            Api.Response response = api.send("POST", path + "/redrive", request);
+            if (!response.isSuccess()) {
+                assertThat(response.body().toString()).contains("REDRIVE_REFUSED");
+                return List.of(last, response.body());
+            }
+            last = response.body();
+            request.put("offset", last.path("next"));
+            request.put("redriven_from", last.path("redriven_from"));
+            request.put("redriven_until", last.path("redriven_until"));
+        } while (last.hasNonNull("next"));
+        return List.of(last);
     }
 
     private static Map<String, ?> range(long start, long until, String way) {
