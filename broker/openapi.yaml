@@ -1656,7 +1656,7 @@ paths:
       tags:
       - streams
       summary: Delete a stream with its events.
-      description: "It must have no source and no groups. A new source can then have its name. A repeated request continues the deletion, and gets 404 when that is done."
+      description: "It must have no source and no groups. A new source can then have its name, and its offsets begin above the former ones. A repeated request continues the deletion, and gets 404 when that is done."
       security:
       - bearer:
         - admin
@@ -7523,13 +7523,13 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.OFFSET_ABANDONED.OFFSET_TRIMMED:
-      description: The offset is of events that a restore has abandoned (`OFFSET_ABANDONED`). The offset is no longer stored (`OFFSET_TRIMMED`).
+      description: "The offset is of a deleted stream, or of events that a restore has abandoned (`OFFSET_ABANDONED`). The offset is no longer stored (`OFFSET_TRIMMED`)."
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.OFFSET_ABANDONED:
-      description: The offset is of events that a restore has abandoned (`OFFSET_ABANDONED`).
+      description: "The offset is of a deleted stream, or of events that a restore has abandoned (`OFFSET_ABANDONED`)."
       content:
         application/problem+json:
           schema:
@@ -14268,6 +14268,12 @@ components:
         offset:
           $ref: "#/components/schemas/OffsetInput"
           description: The number to begin with. The default is `0`.
+        redriven_from:
+          $ref: "#/components/schemas/OffsetInput"
+          description: "The member of the previous response, so that `warnings` covers the earlier requests too."
+        redriven_until:
+          $ref: "#/components/schemas/OffsetInput"
+          description: "The member of the previous response, so that `warnings` covers the earlier requests too."
       required:
       - since
       additionalProperties: false
@@ -14301,6 +14307,12 @@ components:
           type: string
           format: date-time
           description: "Spares the dead letters that have died after this time, such as `last_died_at` of the list."
+        redriven_from:
+          $ref: "#/components/schemas/OffsetInput"
+          description: "The member of the previous response, so that `warnings` covers the earlier requests too."
+        redriven_until:
+          $ref: "#/components/schemas/OffsetInput"
+          description: "The member of the previous response, so that `warnings` covers the earlier requests too."
       additionalProperties: false
     Redriven:
       type: object
@@ -14321,6 +14333,19 @@ components:
           type: string
           pattern: "^[0-9]+m?s$"
           description: "With `rate`, the time to wait before the next request."
+        redriven_from:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: "With `next`, the offset of the first change of a row that was redriven. Pass it to the next request."
+        redriven_until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: "With `next`, the offset after the last change of a row that was redriven. Pass it to the next request."
+        warnings:
+          type: array
+          items:
+            type: string
+          description: "A sentence about rows that the redrive can leave in old states, with the command that corrects them."
       required:
       - redriven
       - looked_at
