@@ -51,8 +51,8 @@ final class SourceHandler {
                     Rejection.SOURCE_CONFLICT, "expected a new name, but a stream " + c.source() + " exists");
         }
         DeletedStreams deleted = DeletedStreamsTable.get(entry.tx);
-        boolean wasUsed = state.counters().supports(Feature.USED_NAMES)
-                && deleted.mayInclude(c.source(), state.deletedStreams());
+        boolean wasUsed =
+                state.counters().supports(Feature.USED_NAMES) && deleted.mayInclude(c.source(), state.deletedStreams());
         int streamId = state.takeStreamId();
         StreamState stream = histories.numbered(
                 new StreamState(streamId, c.source(), 0, 0, 0, StreamChain.EMPTY, Retention.UNLIMITED));

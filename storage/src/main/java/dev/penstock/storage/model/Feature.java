@@ -95,10 +95,13 @@ public enum Feature {
             "In the version of a table: the identity of its rows, an identity index as its key, the evidence of when it was migrated, and the digests of its enums."),
     BLOCKED_TABLES(12, "Rows `0c` that block a whole table, and no limit of blocked keys in the check of a grant."),
     OUTAGES(12, "The outages that count for delays (`3d`), and the ends of delays in delay time."),
-        REPLAY_OUTCOMES(12, "The counts of the dead letters and discarded messages of replays (`3c`)."),
-    CHOSEN_EVENTS(12, "The filter of a replay (command 96, rows `37` and `38`), and the discards of a group (its field 68)."),
+    REPLAY_OUTCOMES(12, "The counts of the dead letters and discarded messages of replays (`3c`)."),
+    CHOSEN_EVENTS(
+            12, "The filter of a replay (command 96, rows `37` and `38`), and the discards of a group (its field 68)."),
     USED_NAMES(12, "The deleted streams (`3a`), and the jump with which a stream begins whose name was used."),
-    TRIMMED_TABLES(12, "The last events in the metadata of a batch (`04`), and the tables of a stream's deleted events (`3a`).");
+    TRIMMED_TABLES(
+            12,
+            "The last events in the metadata of a batch (`04`), and the tables of a stream's deleted events (`3a`).");
 
     /** The feature level of this program. It becomes that of the cluster when the upgrade is finished. */
     public static final int LATEST_LEVEL =

@@ -1,6 +1,5 @@
 package dev.penstock.broker.engine.planning;
 
-import dev.penstock.storage.model.ReplayedOffset;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.FilterResult.Verdict;
 import dev.penstock.storage.json.WithheldChanges;
@@ -9,6 +8,7 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.ReplayedOffset;
 
 /**
  * Decides whether a message may go to its consumer. A plan also selects the events on which the filter fails, because only a message can
@@ -37,7 +37,8 @@ public final class MessageVerdicts {
      *
      * @param hasWaited whether an earlier plan or a replay may have selected it
      */
-    private static FilterResult of(MachineView view, GroupState group, GroupFilter filter, GroupEvent event, boolean hasWaited) {
+    private static FilterResult of(
+            MachineView view, GroupState group, GroupFilter filter, GroupEvent event, boolean hasWaited) {
         DeadLetter letter = event.deadLetter().orElse(null);
         if (letter != null && view.deadLetters().isOfAnotherGroup(letter, group)) {
             return letter.reason().equals(DeadLetter.FILTER_FAILED) ? ofUndecided(filter, event) : SEND;
@@ -105,7 +106,7 @@ public final class MessageVerdicts {
             MachineView view, GroupState group, GroupFilter filter, GroupEvent event, long offset) {
         return !RedrivenOffset.isAboveLog(offset) && filter.discards().has(event.batch(), event.index())
                 ? DISCARD
- : of(view, group, filter, event, offset < group.readPosition() || ReplayedOffset.isReplayed(offset));
+                : of(view, group, filter, event, offset < group.readPosition() || ReplayedOffset.isReplayed(offset));
     }
 
     /** No filter has selected such an event yet, so it goes only to a group that could have read it from the stream. */
