@@ -7,7 +7,6 @@ import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.model.LastEvent;
 import dev.penstock.storage.model.TrimmedTables;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +36,7 @@ public final class TrimmedTablesTable {
 
     /** Records the trim of the stream's oldest batches. Reads one row for each version of a table in them. */
     public static void add(Transaction tx, int streamId, List<BatchMetadata> oldest) {
-        Map<Integer, Long> bySubject = new HashMap<>();
+        Map<Integer, Long> bySubject = new TreeMap<>();
         for (BatchMetadata batch : oldest) {
             if (batch.lastEvents().isEmpty()) {
                 bySubject.put(LastEvent.ANY, batch.endOffset());
@@ -45,7 +44,7 @@ public final class TrimmedTablesTable {
             batch.lastEvents()
                     .forEach(last -> bySubject.merge(last.subject(), batch.baseOffset() + last.index() + 1, Math::max));
         }
-        Map<Integer, Long> byTable = new HashMap<>();
+        Map<Integer, Long> byTable = new TreeMap<>();
         bySubject.forEach((subject, end) -> byTable.merge(tableOf(tx, streamId, subject), end, Math::max));
         long from = oldest.getFirst().baseOffset();
         put(
