@@ -68,6 +68,7 @@ class StoredOffsetsIT {
         }
     }
 
+    /** Promise 8: Replay is identical. */
     @Test
     void shouldRefuseTheOffsetsOfEachFormerStream() throws Exception {
         List<Event> former = new ArrayList<>();
@@ -95,6 +96,7 @@ class StoredOffsetsIT {
         }
     }
 
+    /** Promise 8: Replay is identical. */
     @Test
     void shouldPassOverDeletedEventsOnlyIfTheReaderHasMissedNothing() throws Exception {
         cluster.postgres()
