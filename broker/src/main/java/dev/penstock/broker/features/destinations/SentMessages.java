@@ -1,11 +1,11 @@
 package dev.penstock.broker.features.destinations;
 
-import dev.penstock.base.text.ShellWord;
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.text.ShellWord;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.sinks.types.settings.MigrationField;
@@ -45,7 +45,8 @@ public final class SentMessages {
         String actions = String.join(",", keeping.actions());
         throw new Refused(
                 ErrorCode.INVALID_REQUEST,
-                "To keep its logical messages, add: --action " + actions + " --where " + ShellWord.of(keeping.where()).orElse("CONDITION") + "\n"
+                "To keep its logical messages, add: --action " + actions + " --where "
+                        + ShellWord.of(keeping.where()).orElse("CONDITION") + "\n"
                         + "To end them, add: --action " + actions.replace("," + Action.MESSAGE.word(), "") + "\n"
                         + "In a file or a request these are 'filter.actions' and 'filter.where'. '" + sink.name()
                         + "' gets logical messages, which a filter with tables selects only by the action message.");
@@ -72,8 +73,6 @@ public final class SentMessages {
                 actions,
                 filter.where().isEmpty() ? noJobs : "(" + noJobs + ") and (" + filter.where() + ")");
     }
-
-    
 
     /** A copy writes no messages, and an archive gets them whatever its filter says. */
     private static boolean areSent(AppliedState state, GroupState sink) {

@@ -1,8 +1,8 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.base.text.ShellWord;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.text.ShellWord;
 import dev.penstock.storage.model.TableArgument;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -55,7 +55,7 @@ final class NoRecipient {
                         + RULE + " in 'groups'.");
     }
 
-        private static String argument(String condition) {
+    private static String argument(String condition) {
         return ShellWord.of(condition).orElse("CONDITION");
     }
 }
