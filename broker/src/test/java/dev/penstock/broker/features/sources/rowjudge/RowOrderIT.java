@@ -31,7 +31,8 @@ class RowOrderIT {
             create table @_1 (body text, amount numeric, n int, code int not null, id int not null);
             alter table @ attach partition @_1 for values from (3) to (9)""";
 
-    private enum Shape {
+    @SuppressWarnings("ImmutableEnumChecker") // Its lists are immutable.
+    enum Shape {
         WITHOUT_KEY(PLAIN + "; alter table @ replica identity full", WHOLE_ROW),
         FULL_PARTITIONS(
                 PARTITIONED + "; alter table @_0 replica identity full; alter table @_1 replica identity full",
