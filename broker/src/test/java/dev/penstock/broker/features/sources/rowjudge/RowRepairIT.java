@@ -33,12 +33,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds the {@link RepairLaw} against replays, cancels, redrives, seeks and discards after random writes. It corrects only as responses advise. */
 @Tag("slow")
+@SuppressWarnings("EnumOrdinal") // The places of the constants only spread the cases.
 class RowRepairIT {
 
     private static final String KEYLESS = "create table @ (id int, n int)";
     private static final String FULL = KEYLESS + "; alter table @ replica identity full";
 
-    private enum Shape {
+    enum Shape {
         KEYED("create table @ (id int primary key, n int)", false),
         WITHOUT_KEY(FULL, false),
         EQUAL_ROWS(FULL, true),
@@ -55,7 +56,7 @@ class RowRepairIT {
         }
     }
 
-    private enum Repair {
+    enum Repair {
         TO_PRESENT,
         TO_PRESENT_AFTER_RANGE_ONLY,
         CANCEL,
