@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  * this request was applied here, which only a leader's can be.
  *
  * <p>The log accepts the late receipts of an ordered group, so it is this node that refuses them for a FIFO queue, in the same way on a view
- * that is as new as the request. A receipt that becomes late on its way to the log is accepted, which does no harm.
+ * that is as new as the request. A receipt whose lease ends while its command is in flight is accepted, which keeps the order.
  *
  * <p>A message that the log reports as gone may be a dead letter: an ack of it drops the dead letter.
  */

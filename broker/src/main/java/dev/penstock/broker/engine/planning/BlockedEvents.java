@@ -39,7 +39,7 @@ public final class BlockedEvents {
     /** Blocked keys that any table may use up. It is the limit of a machine that cannot block tables, less those that a plan may add. */
     public static final int MAX_KEYS = 110_000;
 
-    /** As many keys again are reserved for the tables that have few, in so many shares. */
+    /** As many keys again are reserved for the tables that have few, divided into this many shares. */
     private static final int RESERVED_SHARES = 100;
 
     /** Key changes in one plan: the machine takes twice as many. */

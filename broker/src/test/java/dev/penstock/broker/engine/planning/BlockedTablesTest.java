@@ -36,7 +36,7 @@ class BlockedTablesTest extends OnOrderedGroup {
         return new TableVersion(number, 1, new TableName("public", name), List.of(key), List.of(key.name()));
     }
 
-    /** Appends so many rows, with keys from 10 on. */
+    /** Appends this many rows, with keys from 10 on. */
     private void load(EventSubject table, int rows) {
         for (int from = 0; from < rows; from += 10_000) {
             append(
